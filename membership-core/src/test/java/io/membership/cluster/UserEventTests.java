@@ -119,7 +119,7 @@ class UserEventTests extends ClusterScenario {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("ci")
 	void aFloodOfLargeEventsIsOnlyPartlyRetainedAndLaterEventsReachALateMember() {
 		form(2);
 		for (int i = 0; i < 1000; i++) {

@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Whole clusters, from the start over failures and partitions to the end. */
-@Tag("slow")
 class LargeClusterTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 5, 10, 50, 100, 200 })
+	@Tag("ci")
 	void membersThatJoinThroughOneSeedAgree(int size) {
 		SimulatedCluster cluster = Memberlists.cluster(size);
 		List<SimulatedMember> members = Memberlists.startAll(cluster, size);
@@ -30,6 +30,7 @@ class LargeClusterTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 10, 100 })
+	@Tag("ci")
 	void allMembersSeeACrashedMemberAsFailed(int size) {
 		SimulatedCluster cluster = Memberlists.cluster(size);
 		List<SimulatedMember> members = cluster.form(size);
@@ -44,6 +45,7 @@ class LargeClusterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anHourLongEvenSplitHealsAfterTheNetworkRecovers() {
 		SimulatedCluster cluster = Memberlists.cluster(64);
 		List<SimulatedMember> members = cluster.form(64);
@@ -58,6 +60,7 @@ class LargeClusterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aHundredMembersRestartWithinTenSecondsAndAgree() {
 		SimulatedCluster cluster = Memberlists.cluster(100);
 		List<SimulatedMember> members = cluster.form(100);

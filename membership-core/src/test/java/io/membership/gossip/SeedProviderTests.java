@@ -176,7 +176,7 @@ class SeedProviderTests {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("ci")
 	void aProviderThatNeverReturnsIsCalledOnceAndDoesNotBlockConfiguredSeeds() throws Exception {
 		CountDownLatch release = new CountDownLatch(1);
 		AtomicReference<Thread> asker = new AtomicReference<>();

@@ -28,6 +28,7 @@ import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
@@ -137,6 +138,19 @@ class TlsAdmissionTests {
 		await("an open stream").until(() -> hold(peer, member, reset));
 		engines.reload(TestTls.context(TestCertificates.RENEWED));
 		assertThat(result(reset, "the end of the stream")).isFalse();
+	}
+
+	@Test
+	@Tag("ci")
+	void aReloadClosesAConnectionWithinAMinuteHoweverLongTheStreamTimeoutIs() throws IOException {
+		Engines engines = new Engines();
+		TestNode member = node(engines, Duration.ofHours(1));
+		member.onFrame = (frame, reply) -> reply.sendAndKeepOpen(frame.bytes(), true);
+		CompletableFuture<Boolean> closed = new CompletableFuture<>();
+		assertThat(hold(node(new Engines()), member, closed)).isTrue();
+
+		engines.reload(TestTls.context(TestCertificates.RENEWED));
+		assertThat(closed).succeedsWithin(Duration.ofMinutes(1));
 	}
 
 	@Test

@@ -31,7 +31,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Application processes that get a SIGTERM at different moments of their start, and what
  * another member sees of them.
  */
-@Tag("slow")
 class TerminationTests {
 
 	private static final String APPLICATION = "application";
@@ -66,6 +65,7 @@ class TerminationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anApplicationTerminatedBeforeItsMemberStartsIsNeverSeen() {
 		ApplicationProcess application = launch(Map.of("hold", "bean"));
 		await("the slow bean").until(() -> application.log().contains(HeldApplication.HELD));
@@ -74,6 +74,7 @@ class TerminationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void anApplicationTerminatedWhileWaitingToJoinExitsImmediately() {
 		ApplicationProcess application = launch(
 				Map.of("membership.join", "127.0.0.1:1", "membership.wait-for-join", "1h"));
@@ -82,6 +83,7 @@ class TerminationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void anApplicationTerminatedBetweenTheJoinAndWebServerStartupLeaves() {
 		ApplicationProcess application = launch(Map.of("hold", "lifecycle"));
 		awaitJoin();
@@ -92,6 +94,7 @@ class TerminationTests {
 
 	/** The process manager kills an application that does not end in time. */
 	@Test
+	@Tag("slow")
 	void anApplicationLeavesImmediatelyEvenIfSomethingElseDelaysShutdown() {
 		ApplicationProcess application = launch(Map.of("hold", "sleeping-lifecycle"));
 		awaitJoin();
@@ -104,6 +107,7 @@ class TerminationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anApplicationTerminatedRightAfterStartupLeaves() {
 		ApplicationProcess application = launch(Map.of());
 		application.awaitReady();

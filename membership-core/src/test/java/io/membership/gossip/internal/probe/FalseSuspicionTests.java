@@ -26,7 +26,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * part; {@code -Dmembership.detector.pauses=10000} and
  * {@code -Dmembership.detector.hours=1000000} run as many pauses and node-hours.
  */
-@Tag("slow")
 class FalseSuspicionTests {
 
 	private static final int PAUSES = Integer.getInteger("membership.detector.pauses", 150);
@@ -39,6 +38,7 @@ class FalseSuspicionTests {
 	private static final int HOURS_OF_ONE_CLUSTER = 40;
 
 	@Test
+	@Tag("ci")
 	void anObserverThatIsPausedRepeatedlyAccusesNoOtherMember() {
 		for (int done = 0; done < PAUSES; done += PAUSES_OF_ONE_CLUSTER) {
 			SimulatedCluster cluster = Memberlists.cluster(7000 + done);
@@ -63,6 +63,7 @@ class FalseSuspicionTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void withoutAFaultNoMemberIsEverSuspected() {
 		int size = 20;
 		IntStream.range(0, HOURS).parallel().filter((done) -> done % HOURS_OF_ONE_CLUSTER == 0).forEach((done) -> {
@@ -79,6 +80,7 @@ class FalseSuspicionTests {
 	/** Members, and the seconds for which the halves are apart and together. */
 	@ParameterizedTest
 	@CsvSource({ "6, 4, 4", "10, 4, 4", "6, 3, 2", "10, 2, 2" })
+	@Tag("slow")
 	void aPartitionShorterThanTheSuspicionTimeoutLosesNoMember(int size, int apart, int together) {
 		for (int seed = 1; seed <= 10; seed++) {
 			SimulatedCluster cluster = Memberlists.cluster(seed);
@@ -99,6 +101,7 @@ class FalseSuspicionTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void halfOfTheMembersPausedSimultaneouslyAccuseNoneOfTheOthers() {
 		SimulatedCluster cluster = Memberlists.cluster(63);
 		List<SimulatedMember> members = cluster.form(16);

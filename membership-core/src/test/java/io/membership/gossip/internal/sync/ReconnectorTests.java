@@ -184,7 +184,7 @@ class ReconnectorTests {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("ci")
 	void aMemberThatWasCutOffForALongTimeReturns() {
 		List<SimulatedMember> members = this.cluster.form(20);
 		this.cluster.partition(List.of(members.subList(0, 1), members.subList(1, 20)));

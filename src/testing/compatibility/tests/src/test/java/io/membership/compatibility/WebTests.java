@@ -20,7 +20,6 @@ import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Reactive and secured applications. */
-@Tag("slow")
 class WebTests {
 
 	private static final Map<String, Object> OPEN = Map.of("management.endpoint.cluster.access", "unrestricted",
@@ -35,6 +34,7 @@ class WebTests {
 	private static final Map<String, String> EVENT = Map.of("name", "deploy", "payload", "v7");
 
 	@Test
+	@Tag("ci")
 	void aReactiveApplicationAnswersAndIsRegisteredWithItsPort() throws Exception {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess application = applications.start("webflux", MemberApplication.class, OPEN);
@@ -48,6 +48,7 @@ class WebTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void springSecurityKeepsAnonymousUsersFromTheEndpointsAndAFilterChainLetsOperatorsIn() throws Exception {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess byDefault = applications.start("security", MemberApplication.class, OPEN);
@@ -61,6 +62,7 @@ class WebTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aReactiveApplicationHasTheConsoleAndItsStreamOfEvents() throws Exception {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess application = applications.start("webflux", MemberApplication.class, OPEN);
@@ -81,6 +83,7 @@ class WebTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theConsoleSendsTheTokenThatSpringSecurityRequires() throws Exception {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess application = applications.start("security", MemberApplication.class, OPEN);

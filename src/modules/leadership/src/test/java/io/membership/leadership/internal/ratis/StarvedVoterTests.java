@@ -21,7 +21,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A voter without processor time misses the heartbeats of the leader and stands for
  * election, again and again.
  */
-@Tag("slow")
 class StarvedVoterTests {
 
 	private static final int TIMES = Integer.getInteger("leadership.starved", 3);
@@ -32,12 +31,14 @@ class StarvedVoterTests {
 	Path directory;
 
 	@Test
+	@Tag("ci")
 	void aStarvedVoterCannotUnseatTheLeader() throws IOException {
 		assertThat(unseated(true)).isZero();
 	}
 
 	/** So the other test can fail. */
 	@Test
+	@Tag("slow")
 	void withoutAPreVoteItUnseatsTheLeader() throws IOException {
 		assertThat(unseated(false)).isPositive();
 	}
