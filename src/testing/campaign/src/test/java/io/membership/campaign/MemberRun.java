@@ -115,7 +115,8 @@ final class MemberRun {
 	}
 
 	private void listen() {
-		if (!this.listenerTime.isZero()) {
+		// a listener can still get an event after the shutdown
+		if (!this.listenerTime.isZero() && this.node.isBound()) {
 			this.node.faults().stickBlocking(this.listenerTime);
 		}
 	}

@@ -66,6 +66,10 @@ final class Node {
 		return this.run;
 	}
 
+	boolean isBound() {
+		return this.cluster.simulation.isBound(this.address);
+	}
+
 	NodeFaults faults() {
 		return this.cluster.simulation.node(this.address);
 	}
@@ -110,7 +114,7 @@ final class Node {
 
 	/** Kills the process, if there is one. */
 	void crash() {
-		if (this.cluster.simulation.isBound(this.address)) {
+		if (isBound()) {
 			faults().crash();
 		}
 		if (this.run != null) {
