@@ -153,14 +153,14 @@ open class Steps {
 		println("report ended")
 	}
 
-	@Manual
+	@Manual("late")
 	@Scheduled(fixedRate = 3_600_000)
 	open suspend fun late() {
 		delay(10)
 		println("caught up")
 	}
 
-	@Manual
+	@Manual("manual")
 	open suspend fun endless(started: CompletableDeferred<Unit>) {
 		try {
 			steps.add("started")
@@ -175,7 +175,7 @@ open class Steps {
 
 }
 
-annotation class Manual(val skipIfMissed: Boolean = false)
+annotation class Manual(val value: String, val skipIfMissed: Boolean = false)
 
 object LateLease : Lease by ManualLease, Lease.Permit {
 
