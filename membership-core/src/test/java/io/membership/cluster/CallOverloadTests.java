@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import io.membership.simulation.LinkConditions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,7 @@ class CallOverloadTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@CsvSource({ "10, 2000, 0", "2000, 10, 0", "2000, 2000, 0", "10, 2000, 1500", "2000, 2000, 1500" })
+	@Tag("ci")
 	void twiceTheCapacityKeepsThroughputHighAndLaterCallsSucceed(int requestSize, int answerSize, int handlerMillis) {
 		answerWith(answerSize, handlerMillis);
 		List<PendingQuery> during = offer(2 * CAPACITY, 30, requestSize);

@@ -22,6 +22,7 @@ import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +79,7 @@ class NameConflictTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberThatLostItsNameReturnsWhenTheOtherNodeIsGone() {
 		form(4);
 		SimulatedMember intruder = start("n2", (config) -> config);

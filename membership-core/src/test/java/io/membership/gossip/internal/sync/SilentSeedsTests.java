@@ -25,6 +25,7 @@ import io.membership.internal.runtime.Futures;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,6 +77,7 @@ class SilentSeedsTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void thousandsOfSilentSeedsAreTriedWithBoundedConcurrency() {
 		SimulatedMember member = this.cluster.start("new");
 		member.memberlist().join(seeds(5000));

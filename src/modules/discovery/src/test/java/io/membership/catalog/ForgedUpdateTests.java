@@ -105,6 +105,7 @@ class ForgedUpdateTests {
 	}
 
 	@Property(tries = 20)
+	@Tag("ci")
 	void allMembersSeeTheOwnersVersionOfItsServicesDespiteAnyForgery(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		CatalogCluster cluster = formed();

@@ -384,6 +384,7 @@ class JobTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aReapedMemberAndANewOneGetJobsAndAFullTableOfLastRuns() {
 		this.cluster = SimulatedCluster.of(2)
 			.settings((config) -> config.withMembers((members) -> members.withReconnectTimeout(MINUTE)))

@@ -17,6 +17,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.InternalMemberlist;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -194,6 +195,7 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void anUnreachableCatalogDoesNotBlockShutdown() {
 		ApplicationService service = service(true, Duration.ZERO);
 		service.onServerStarted(4711);
