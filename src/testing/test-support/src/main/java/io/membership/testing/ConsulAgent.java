@@ -85,6 +85,12 @@ public final class ConsulAgent extends ServerProcess {
 		return nodes.isSuccess() && nodes.output().contains(name());
 	}
 
+	/** A client of Consul 1.7 can check the ACL mode before it has a list of servers. */
+	@Override
+	protected boolean reportsKnownCrash(String log) {
+		return log.contains("nil pointer dereference") && log.contains("(*Client).monitorACLMode");
+	}
+
 	@Override
 	protected boolean tryResetPorts() {
 		this.httpPort = Ports.reserve();

@@ -75,8 +75,19 @@ public abstract class ServerProcess implements AutoCloseable {
 	/** Starts or restarts the server with the same ports and files. */
 	public final void launch() {
 		TestProcess launched = TestProcess.start(this.name, file("log"), command());
-		launched.allowExitIf(() -> reportsPortInUse(launched.log().toLowerCase(Locale.ROOT)));
+		launched.allowExitIf(
+				() -> reportsPortInUse(launched.log().toLowerCase(Locale.ROOT)) || reportsKnownCrash(launched.log()));
 		this.process = launched;
+	}
+
+	/**
+	 * Recognizes a known startup bug of a third-party server, which is then started
+	 * again.
+	 * @param log the output of one start
+	 * @return whether that bug has ended the server
+	 */
+	protected boolean reportsKnownCrash(String log) {
+		return false;
 	}
 
 	private static boolean reportsPortInUse(String log) {
@@ -94,8 +105,10 @@ public abstract class ServerProcess implements AutoCloseable {
 			process().requireRunning();
 			// its log, which says so, may soon be gone
 			process().allowExit();
-			if (starts == MAX_START_ATTEMPTS || !tryResetPorts()) {
-				throw new AssertionError(process() + " cannot bind its port. " + process().describeLog());
+			boolean crashed = reportsKnownCrash(process().log());
+			if (starts == MAX_START_ATTEMPTS || !(crashed || tryResetPorts())) {
+				throw new AssertionError(process() + (crashed ? " keeps crashing. " : " cannot bind its port. ")
+						+ process().describeLog());
 			}
 			launch();
 		}
