@@ -122,8 +122,8 @@ public interface Cluster extends Membership {
 	 * can miss it. Events are queued if they are published faster than the cluster can
 	 * gossip them.
 	 * @param name its name
-	 * @param payload its payload; name and payload together must not exceed the
-	 * configured limit
+	 * @param payload its payload; the encoded event, including its name, must not exceed
+	 * the configured limit
 	 * @param coalesce whether receivers may deliver only the latest event of that name
 	 * @return completes when the event leaves the send queue, which lets a caller apply
 	 * back pressure; fails with an {@link IllegalArgumentException} if it is too large,

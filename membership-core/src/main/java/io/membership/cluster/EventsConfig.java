@@ -15,9 +15,9 @@ import io.membership.cluster.internal.config.ImmutableEventsConfig;
 public interface EventsConfig {
 
 	/**
-	 * Largest user event in bytes, name and payload together, at most 9216. Raise it only
-	 * in small clusters: an event must fit into one packet and travels to every member
-	 * several times. Use the same value on all members.
+	 * Largest user event in bytes, including its name and about 30 bytes of encoding, at
+	 * most 9216. Raise it only in small clusters: an event must fit into one packet and
+	 * travels to every member several times. Use the same value on all members.
 	 */
 	int sizeLimit();
 

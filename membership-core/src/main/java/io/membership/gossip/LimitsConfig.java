@@ -14,7 +14,7 @@ public interface LimitsConfig {
 	 * broadcasts, partially received messages, and events pending for listeners. When it
 	 * is exceeded, the member rejects new data or evicts the oldest. The service catalog
 	 * has a separate budget of the same size. Zero means a quarter of the heap. Raise it
-	 * for a large cluster on a small heap; a member takes between 2 and 8 KB.
+	 * for a large cluster on a small heap; allow 7 to 15 KB for each member.
 	 */
 	long memory();
 

@@ -8,9 +8,9 @@ import org.springframework.util.unit.DataSize;
 /**
  * User events, and how events reach the listeners.
  *
- * @param sizeLimit Size of the largest user event, name and payload together, at most
- * 9216B. Raise it only in small clusters: an event must fit into one packet and travels
- * to every member several times. Use the same value on all members.
+ * @param sizeLimit Size of the largest user event, including its name and about 30 bytes
+ * of encoding, at most 9216B. Raise it only in small clusters: an event must fit into one
+ * packet and travels to every member several times. Use the same value on all members.
  * @param buffer Approximate number of recent user events that the member remembers, to
  * deliver each only once. Older events are discarded. Raise it if more events can be
  * published while a member is cut off. Each push/pull carries this buffer.

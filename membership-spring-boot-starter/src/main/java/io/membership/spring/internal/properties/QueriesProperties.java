@@ -11,10 +11,10 @@ import org.springframework.util.unit.DataSize;
  * is exempt.
  * @param responseSizeLimit Size of the largest encoded answer that is sent as a single
  * UDP packet. Large packets are lost more often. Raise it on all members.
- * @param streamResponseSizeLimit Size of the largest answer that this member sends or
- * accepts by TCP, because it is too large for a packet. Only members that run this
- * library do so. Raise it for larger answers, on all members; the querying member keeps
- * all answers in memory until the query ends. 0B disables such answers.
+ * @param streamResponseSizeLimit Size of the largest request or answer that this member
+ * sends or accepts by TCP, because it is too large for a packet. Only members that run
+ * this library do so. Raise it for larger answers, on all members; the querying member
+ * keeps all answers in memory until the query ends. 0B disables both.
  * @param timeoutMultiplier Multiplier for the default query timeout, which is
  * gossip.interval * multiplier * ceil(log10(n + 1)) for n members. Raise it if handlers
  * are slow or answers get lost; callers that wait for all members then wait longer when
