@@ -15,6 +15,7 @@ import io.membership.leadership.internal.session.VoterConnection;
 import io.membership.leadership.internal.table.Command;
 import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.testing.ExpectedError;
 import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,8 +119,13 @@ class LeadershipApplicationTests {
 		});
 	}
 
+	/**
+	 * Either member can win the role. If the client does, and the new group forms within
+	 * its lease, it reports that the voters have no record of the role.
+	 */
 	@Test
 	@Tag("slow")
+	@ExpectedError("no longer record the roles")
 	void tokensRiseInANewGroupWhileAMemberRemembersOne() throws IOException {
 		TestApplications members = instancesOf(ReportsApplication.class);
 		ConfigurableApplicationContext first = members.start("first", "membership.leadership.voters=first");
