@@ -39,6 +39,7 @@ class CallVolumeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMillionCallsGetTheirOwnAnswerAndRunOnce() {
 		play(Integer.getInteger("campaign.calls", 1_000_000), 128 << 20);
 	}

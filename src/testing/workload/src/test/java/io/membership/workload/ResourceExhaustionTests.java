@@ -29,9 +29,9 @@ import io.membership.testing.RequiresVirtualNetwork;
 import io.membership.testing.TestCertificates;
 import io.membership.testing.TestProcess;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -102,9 +102,29 @@ class ResourceExhaustionTests {
 		this.contexts.values().forEach(ConfigurableApplicationContext::close);
 	}
 
-	@ParameterizedTest(name = "TLS: {0}")
-	@ValueSource(booleans = { false, true })
-	void everyFeatureWorksAfterTwentySecondsWithoutThreads(boolean tls) throws Exception {
+	@Test
+	void everyFeatureWorksAfterTwentySecondsWithoutThreads() throws Exception {
+		assertRecoveryFromThreadShortage(true);
+	}
+
+	@Test
+	@Tag("slow")
+	void everyFeatureWorksInPlaintextAfterTwentySecondsWithoutThreads() throws Exception {
+		assertRecoveryFromThreadShortage(false);
+	}
+
+	@Test
+	void everyFeatureWorksAfterTwentySecondsWithoutFileDescriptors() throws Exception {
+		assertRecoveryFromFileDescriptorShortage(false);
+	}
+
+	@Test
+	@Tag("slow")
+	void everyFeatureWorksWithTlsAfterTwentySecondsWithoutFileDescriptors() throws Exception {
+		assertRecoveryFromFileDescriptorShortage(true);
+	}
+
+	private void assertRecoveryFromThreadShortage(boolean tls) throws Exception {
 		startCluster("threads", tls);
 		String previous = this.process.setLimit("nproc", "1");
 		workDuringShortage(FEATURES, "start-thread", "unable to create native thread");
@@ -112,9 +132,7 @@ class ResourceExhaustionTests {
 		assertThatEveryFeatureWorks();
 	}
 
-	@ParameterizedTest(name = "TLS: {0}")
-	@ValueSource(booleans = { false, true })
-	void everyFeatureWorksAfterTwentySecondsWithoutFileDescriptors(boolean tls) throws Exception {
+	private void assertRecoveryFromFileDescriptorShortage(boolean tls) throws Exception {
 		startCluster("descriptors", tls);
 		this.process.setLimit("nofile", "1024");
 		this.victim.submit("leak true");
