@@ -20,7 +20,6 @@ import io.membership.repository.monitoring.Situation.PanelValue;
 import io.membership.simulation.LinkConditions;
 import io.membership.testing.RequiresProgram;
 import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,7 +33,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the dashboards and the logs show, and follows the advice to the recovery. The logs and
  * alerts up to the recovery are written to {@code target/drill}.
  */
-@Tag("slow")
 @RequiresProgram("promtool")
 class IncidentDrillTests {
 
