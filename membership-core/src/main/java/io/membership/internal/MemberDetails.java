@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * otherwise {@code null}, as always with memberlist's protocol
  * @param supportsChannels whether it supports state channels; always {@code true} with
  * memberlist's protocol
- * @param runId its run id if it has opened a channel in this run; otherwise 0, as always
- * with memberlist's protocol
+ * @param runId its run id if it has had channels in this run; otherwise 0, as always with
+ * memberlist's protocol
  * @param failureConfirmed whether it has failed and its process is known to have exited.
  * Otherwise a failed member is only unreachable, and may still be running
  */

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param applicationTags the tags of the application, sorted by name
  * @param supportsChannels whether the member supports channels
- * @param runId its run id, if it has opened a channel in this run; otherwise 0
+ * @param runId its run id, if it has had channels in this run; otherwise 0
  */
 public record AnnouncedTags(Map<String, String> applicationTags, boolean supportsChannels, long runId) {
 

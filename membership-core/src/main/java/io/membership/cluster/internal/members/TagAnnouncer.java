@@ -44,11 +44,14 @@ public final class TagAnnouncer implements ChannelSupport {
 	private final long runId;
 
 	/**
-	 * The run id if a channel is open, negative if all have been closed, and 0 if none
-	 * was opened. Peers can thus distinguish a member that closed its channels from one
+	 * The run id if this member has channels, negative if it has closed the last one, and
+	 * otherwise 0. Peers can thus distinguish a member that closed its channels from one
 	 * that restarted without any.
 	 */
 	private volatile long channelsTagValue;
+
+	/** Written on the event loop, while holding {@link #announceLock}. */
+	private boolean started;
 
 	public TagAnnouncer(ClusterContext context, Memberlist memberlist, ClusterView view, LocalTags tags) {
 		this.context = context;
@@ -56,6 +59,18 @@ public final class TagAnnouncer implements ChannelSupport {
 		this.view = view;
 		this.tags = tags;
 		this.runId = memberlist.runId();
+	}
+
+	/**
+	 * Returns the encoded tags for the first announcement of this run, including those
+	 * that modules have set during the start. If these followed separately, a Serf agent
+	 * would coalesce that update with the join and skip its {@code member-join} handlers.
+	 */
+	public byte[] startAnnouncing() {
+		synchronized (this.announceLock) {
+			this.started = true;
+			return encode(withChannelsTag(this.tags.get(), this.channelsTagValue));
+		}
 	}
 
 	/** Changes the tags set by the application, see {@link Cluster#updateTags(Map)}. */
@@ -66,7 +81,7 @@ public final class TagAnnouncer implements ChannelSupport {
 			wanted.putAll(set);
 			byte[] encoded = encode(withChannelsTag(wanted, this.channelsTagValue));
 			this.tags.set(wanted);
-			return this.memberlist.updateMetadata(encoded);
+			return this.started ? this.memberlist.updateMetadata(encoded) : CompletableFuture.completedFuture(null);
 		}
 	}
 
@@ -94,7 +109,8 @@ public final class TagAnnouncer implements ChannelSupport {
 	@Override
 	public void announceTagChange() {
 		MemberEntry self = this.view.get(this.context.name());
-		if (self == null || (self.supportsChannels() ? self.runId() : -self.runId()) == this.channelsTagValue) {
+		if (!this.started || self == null
+				|| (self.supportsChannels() ? self.runId() : -self.runId()) == this.channelsTagValue) {
 			return;
 		}
 		try {

@@ -169,8 +169,9 @@ final class ClusterCore implements ProtocolLayer {
 	}
 
 	@Override
-	public void onStarted() {
+	public byte[] onStarted() {
 		requireParts().start();
+		return requireParts().tagAnnouncer.startAnnouncing();
 	}
 
 	@Override

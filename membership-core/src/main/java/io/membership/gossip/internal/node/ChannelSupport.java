@@ -4,8 +4,8 @@ import io.membership.ConfigException;
 
 /**
  * How members learn which others support channels. With Serf's protocol a member has a
- * tag while a channel is open; with memberlist's, every member counts as one that
- * supports channels.
+ * tag until it closes its last channel; with memberlist's, every member counts as one
+ * that supports channels.
  */
 
 public interface ChannelSupport {

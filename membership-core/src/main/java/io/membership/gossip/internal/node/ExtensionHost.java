@@ -37,7 +37,7 @@ public final class ExtensionHost {
 		return this.loopCalls;
 	}
 
-	/** Returns how this member announces that it has an open channel. */
+	/** Returns how this member announces that it has channels. */
 	public ChannelSupport channelSupport() {
 		return this.parts.channelSupport;
 	}

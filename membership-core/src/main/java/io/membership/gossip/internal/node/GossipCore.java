@@ -265,10 +265,7 @@ public final class GossipCore {
 	 */
 	private void startOnEventLoop(GossipParts started, byte @Nullable [] provided) {
 		started.transport.start(started.inbound);
-		if (this.layer != null) {
-			this.layer.onStarted();
-		}
-		started.start(provided);
+		started.start((this.layer != null) ? this.layer.onStarted() : provided);
 	}
 
 	/** Returns the local metadata, which may involve calling the application. */

@@ -76,7 +76,7 @@ public final class LayerContext {
 	/**
 	 * Gives the extension the layer's view. Call it from {@link ProtocolLayer#onBound}.
 	 * @param members returns the known members
-	 * @param support announces open channels
+	 * @param support announces that this member has channels
 	 * @return receives each change of a member, and whether the member is still known
 	 */
 	public BiConsumer<ClusterMember, Boolean> exposeMembersToExtension(Supplier<List<ClusterMember>> members,

@@ -43,8 +43,11 @@ public interface ProtocolLayer extends Reconnector.FirstJoinListener {
 	 */
 	void onBound(NodeRuntime runtime, LayerContext context);
 
-	/** Called on the event loop when the member has started, before any delegate. */
-	void onStarted();
+	/**
+	 * Called on the event loop when the member has started, before any delegate.
+	 * @return the metadata of the member's first announcement
+	 */
+	byte[] onStarted();
 
 	/**
 	 * Called on any thread when the shutdown begins.

@@ -3,6 +3,7 @@ package io.membership.channel;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.membership.ConfigException;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.Topics;
@@ -60,7 +61,21 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 	public ExtensionHandler start(ExtensionHost context) {
 		OpenChannels started = new OpenChannels(context, this.topicMetrics);
 		this.openChannels = started;
+		announceSupport(context);
 		return started;
+	}
+
+	/** Sets the tag before a channel is open, so that it is part of the member's join. */
+	private static void announceSupport(ExtensionHost context) {
+		try {
+			context.channelSupport().checkTagFits();
+		}
+		catch (IllegalStateException | ConfigException ex) {
+			// Only an open channel requires the tag, and opening one reports this error.
+			return;
+		}
+		context.channelSupport().setTagRequired(true);
+		context.nodeContext().runtime().execute(context.channelSupport()::announceTagChange);
 	}
 
 	static DefaultChannels of(Membership membership) {

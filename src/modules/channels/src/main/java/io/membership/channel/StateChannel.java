@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * parts.
  * <p>
  * Only members that have {@link Channels} participate; Serf agents and Go members receive
- * no messages of a channel. With Serf's protocol, a member with an open channel announces
- * it by the tag {@value #TAG}.
+ * no messages of a channel. With Serf's protocol, a member announces its channels with
+ * the tag {@value #TAG}.
  * <p>
  * Every method may be called from any thread and never blocks.
  *

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 import io.membership.Subscription;
+import io.membership.channel.Channels;
 import io.membership.gossip.Membership;
 import io.membership.gossip.internal.InternalMembership;
 import io.membership.internal.runtime.Mailbox;
@@ -61,6 +62,8 @@ public final class Coordination {
 	 * @return the coordination, to be {@linkplain #start() started}
 	 */
 	public static Coordination of(Membership membership, QuorumConfig config) {
+		// A member with channels announces its start time, which Owners.oldest() needs.
+		Channels.of(membership);
 		return new Coordination(membership, config);
 	}
 

@@ -107,8 +107,9 @@ public final class Owners {
 
 	/**
 	 * Returns the candidate that has been running longest, according to each member's own
-	 * clock. Only members with an open channel, such as those that use this class,
-	 * announce their start time. The others follow, sorted by name.
+	 * clock. Members that announce no start time follow, sorted by name. These are
+	 * members without {@code membership-channels}, such as Serf agents, and all members
+	 * that use memberlist's protocol.
 	 * <p>
 	 * The quorum can form after the application has started. At startup, use
 	 * {@link #awaitOldest} or listen for {@code OwnersChangedEvent}.

@@ -164,6 +164,25 @@ class OwnersTests {
 
 	}
 
+	@Test
+	void aMemberThatIsCutOffBeforeItsFirstCallNeverClaimsToBeTheOldest() {
+		SimulatedCluster cluster = SimulatedCluster.of(0).start();
+		Coordinations majority = new Coordinations(QuorumConfig.DEFAULT.withSize(2));
+		for (String name : List.of("c", "b", "a")) {
+			SimulatedMember member = cluster.start(name);
+			majority.start(List.of(member));
+			member.join(cluster.member("c"));
+			cluster.advance(MINUTE);
+		}
+		cluster.partition(cluster.member("a"));
+		for (int step = 0; step < 200; step++) {
+			assertThat(cluster.members().stream().flatMap((member) -> majority.of(member).owners().oldest().stream()))
+				.extracting(ClusterMember::name)
+				.containsOnly("c");
+			cluster.advance(Duration.ofMillis(100));
+		}
+	}
+
 	/** A call that has to wait notices the interrupt. */
 	@Test
 	void awaitOldestWaitsForTheStartTimesOfTheOtherMembers() throws InterruptedException {
@@ -189,7 +208,7 @@ class OwnersTests {
 		assertThat(owners.awaitOldest(MINUTE).name()).isEqualTo("member-1");
 	}
 
-	/** A member announces its start time when it opens a channel. */
+	/** A member announces its start time once it has channels. */
 	private static void announceStartTime(SimulatedMember member) {
 		Channels.of(member.cluster()).open(StateChannelConfig.of("empty"), new ReplicatedState() {
 
@@ -211,6 +230,9 @@ class OwnersTests {
 
 	private SimulatedCluster start(int members, long seed) {
 		SimulatedCluster cluster = SimulatedCluster.of(members).seed(seed).start();
+		// As in an application, the start times are known before the first poll.
+		cluster.members().forEach((member) -> Channels.of(member.cluster()));
+		cluster.advance(Duration.ofSeconds(1));
 		this.coordinations.start(cluster.members());
 		cluster.advance(Duration.ofSeconds(5));
 		return cluster;

@@ -77,6 +77,9 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 		this.cluster = cluster;
 		this.caches = caches;
 		this.scopeHash = Integer.toHexString(caches.scope().hashCode());
+		// Make the tag part of the join. If it does not fit, announceScope() logs that.
+		InternalMemberlist.of(cluster.memberlist())
+			.whenStarting(() -> cluster.updateTags(Map.of(SCOPE_TAG, this.scopeHash)));
 	}
 
 	@Override
@@ -115,7 +118,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 		}
 		switch (change) {
 			case JOINED, UPDATED -> {
-				// the tag of a starting member can follow its join
+				// The tag can follow the join if the application has replaced its tags.
 				if (hasSameScope(member) && (this.membersInScope.add(member.name()) || change == MemberChange.JOINED)) {
 					clearCachesAfterMemberChange(member.name(), "has joined");
 					this.caches.sendEvictionsMissedNotice(member.name());
