@@ -1,6 +1,8 @@
 package io.membership.gossip;
 
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -9,10 +11,12 @@ import ch.qos.logback.classic.Level;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.PacketProtocol;
+import io.membership.internal.runtime.Transport;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Middleboxes;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -111,6 +115,34 @@ class UnreachableMemberTests {
 	}
 
 	@Test
+	void aMemberThatDiagnosesItselfStaysOutUntilTheFirewallOpens() {
+		SimulatedCluster cluster = Memberlists.cluster(1);
+		SimulatedMember peer = cluster.start("a");
+		InternalSimulation.of(cluster.simulation())
+			.decorateTransports((factory) -> (options) -> boundToAllInterfaces(factory.bind(options)));
+		SimulatedMember member = cluster.startMemberlist("x", (config) -> withSeed(config, peer)
+			.withNetwork((network) -> network.withAdvertiseAddress(network.bindAddress())));
+		cluster.awaitAgreement(Duration.ofSeconds(10));
+		cluster.simulation().network().inbound(member.address(), NO_UDP);
+		Middleboxes firewall = cluster.simulation().network().middleboxes();
+		firewall.reject(peer.address(), member.address());
+		cluster.advance(Duration.ofMinutes(1));
+		assertThatHasStayedOut(member, peer);
+		peer.clearEvents();
+		for (int i = 0; i < 5; i++) {
+			cluster.await(member.memberlist().diagnose());
+			assertThat(member.memberlist().isActive()).as("isActive after a diagnosis").isFalse();
+			cluster.advance(Duration.ofSeconds(15));
+		}
+		assertThat(peer.memberEvents("x")).isEmpty();
+		cluster.simulation().network().inbound(member.address(), null);
+		firewall.clear();
+		cluster.awaitAgreement(Duration.ofSeconds(10));
+		assertThat(member.memberlist().isActive()).isTrue();
+		assertThat(peer.memberEvents("x")).containsExactly(MemberChange.JOINED);
+	}
+
+	@Test
 	void theLastMemberIsActiveAlthoughNothingReachesIt() {
 		SimulatedCluster cluster = Memberlists.cluster(1);
 		SimulatedMember a = cluster.start("a");
@@ -163,6 +195,18 @@ class UnreachableMemberTests {
 		assertThat(observer.alive()).doesNotContain(member.name());
 		assertThat(member.memberlist().isActive()).isFalse();
 		assertThat(observer.memberlist().isActive()).isTrue();
+	}
+
+	/**
+	 * A diagnosis pings the advertised address only if it differs from the bound one, and
+	 * the simulator cannot bind the wildcard address.
+	 */
+	private static Transport boundToAllInterfaces(Transport transport) {
+		InetSocketAddress wildcard = new InetSocketAddress(FakeNetwork.ip("0.0.0.0"),
+				transport.boundAddress().getPort());
+		return (Transport) Proxy.newProxyInstance(Transport.class.getClassLoader(), new Class<?>[] { Transport.class },
+				(proxy, method, arguments) -> method.getName().equals("boundAddress") ? wildcard
+						: method.invoke(transport, arguments));
 	}
 
 	private static MemberlistConfig withWrongAddress(MemberlistConfig config) {

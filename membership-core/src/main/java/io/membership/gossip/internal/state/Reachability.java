@@ -64,12 +64,14 @@ public final class Reachability {
 	/**
 	 * Records an inbound message, if it shows that the advertised address works. Joins
 	 * and diagnoses use the address of a seed instead, and user messages can come from
-	 * this member itself.
+	 * this member itself. So does the ping that a diagnosis sends to the advertised
+	 * address: it bypasses the firewall, and would let an unreachable member rejoin.
 	 */
 	public void onMessage(Message message) {
 		boolean reached = switch (message.type()) {
 			case INDIRECT_PING, NACK, ALIVE, SUSPECT, DEAD -> true;
-			case PING -> !((Message.Ping) message).node().isEmpty();
+			case PING -> message instanceof Message.Ping ping && !ping.node().isEmpty()
+					&& !this.context.isSelf(ping.sourceNode());
 			default -> message instanceof Message.PushPull state && !state.join() && !state.nodes().isEmpty();
 		};
 		if (reached) {
