@@ -9,7 +9,7 @@ import java.util.Map;
 import io.membership.testing.ApplicationProcess;
 
 /** The sample application in a process of its own, with the class path of the tests. */
-final class SampleProcess extends ApplicationProcess {
+class SampleProcess extends ApplicationProcess {
 
 	private static final Path CLASSES = Path.of("../../../sample-app/target/classes").toAbsolutePath().normalize();
 
