@@ -12,7 +12,7 @@
 	<artifactId>membership-compatibility-kotlin</artifactId>
 	<packaging>pom</packaging>
 	<name>Membership Compatibility: Kotlin</name>
-	<description>A Kotlin application with coroutines, and the compiler with which its test builds it</description>
+	<description>A Kotlin application with coroutines, and the Kotlin compiler and Lombok, with which the tests build their classes</description>
 
 	<dependencies>
 		<dependency>
@@ -39,6 +39,14 @@
 			<groupId>org.jetbrains.kotlin</groupId>
 			<artifactId>kotlin-compiler-embeddable</artifactId>
 			<version>2.3.21</version>
+		</dependency>
+		<dependency>
+			<groupId>tools.jackson.module</groupId>
+			<artifactId>jackson-module-kotlin</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.projectlombok</groupId>
+			<artifactId>lombok</artifactId>
 		</dependency>
 	</dependencies>
 </project>

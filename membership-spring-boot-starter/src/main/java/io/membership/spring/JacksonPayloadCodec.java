@@ -1,5 +1,7 @@
 package io.membership.spring;
 
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -17,14 +19,17 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MapperBuilder;
+import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.introspect.AnnotatedField;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
@@ -33,6 +38,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * The default {@link PayloadCodec}, which uses JSON. It has a dedicated mapper, because
@@ -43,6 +49,33 @@ import org.springframework.util.ReflectionUtils;
  * @since 0.1.0
  */
 public final class JacksonPayloadCodec implements PayloadCodec, AopInfrastructureBean {
+
+	/**
+	 * Names the property of a flag such as {@code isActive} after its field. Otherwise,
+	 * Jackson writes "active", after the getter, and the receiver looks for "isActive"
+	 * and silently uses {@code false}.
+	 */
+	private static final JacksonAnnotationIntrospector FLAG_NAMES = new JacksonAnnotationIntrospector() {
+
+		@Override
+		public @Nullable PropertyName findRenameByField(MapperConfig<?> config, AnnotatedField field, PropertyName id) {
+			Class<?> owner = field.getDeclaringClass();
+			String suffix = field.getName().replaceFirst("^is(?=\\p{Lu})", "");
+			String property = StringUtils.uncapitalizeAsProperty(suffix);
+			Method getter = ReflectionUtils.findMethod(owner, "get" + suffix);
+			JsonDeserialize reader = owner.getAnnotation(JsonDeserialize.class);
+			Constructor<?> unary = ClassUtils.getConstructorIfAvailable(owner, field.getRawType());
+			// If a field, another value's getter, the builder or a constructor's only
+			// parameter has the name without "is", renaming would lose a value or fail.
+			boolean taken = ReflectionUtils.findField(owner, property) != null
+					|| (getter != null && !ClassUtils.isAssignable(Boolean.class, getter.getReturnType()))
+					|| (reader != null && ReflectionUtils.findField(reader.builder(), property) != null)
+					|| (unary != null && unary.getParameters()[0].getName().equals(property));
+			return (!taken && ClassUtils.isAssignable(Boolean.class, field.getRawType())) ? new PropertyName(property)
+					: null;
+		}
+
+	};
 
 	private final JsonMapper mapper;
 
@@ -57,6 +90,7 @@ public final class JacksonPayloadCodec implements PayloadCodec, AopInfrastructur
 	 */
 	public JacksonPayloadCodec(UnaryOperator<JsonMapper.Builder> customizer) {
 		JsonMapper.Builder defaults = JsonMapper.builder()
+			.annotationIntrospector(FLAG_NAMES)
 			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES, DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			// or the receiver keeps its own initial value, such as a random ID

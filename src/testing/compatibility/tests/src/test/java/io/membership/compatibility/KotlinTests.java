@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.membership.testing.ApplicationProcess;
-import io.membership.testing.JavaCommand;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.contentOf;
 
 /** Suspending functions as handlers and jobs, in {@code src/test/kotlin}. */
 @Tag("slow")
@@ -29,15 +27,7 @@ class KotlinTests {
 
 	@BeforeAll
 	static void compile() throws IOException, InterruptedException {
-		String classPath = Applications.read("kotlin");
-		Path log = classes.resolve("compiler.log");
-		Process compiler = new ProcessBuilder(JavaCommand.JAVA, "-XX:TieredStopAtLevel=1", "-cp", classPath,
-				"org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", "-no-stdlib", "-no-reflect", "-jvm-target", "17", "-cp",
-				classPath("kotlin-compiler"), "-d", classes.toString(), "src/test/kotlin")
-			.redirectErrorStream(true)
-			.redirectOutput(log.toFile())
-			.start();
-		assertThat(compiler.waitFor()).as(() -> contentOf(log.toFile())).isZero();
+		Compilers.kotlin("src/test/kotlin", classPath("kotlin-compiler"), classes);
 	}
 
 	@Test
