@@ -1,6 +1,7 @@
 package io.membership.spring.autoconfigure;
 
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -489,6 +490,25 @@ class MembershipAutoConfigurationTests {
 					web.send("queries", "any", null, null, null, List.of("password=^s"), true, null, null).getStatus())
 				.isEqualTo(400);
 		});
+	}
+
+	@Test
+	void anAddressSelectsMembersButCannotBeUsedToGuessAMaskedUrl() {
+		this.runner
+			.withPropertyValues("membership.tags.grpc-address=10.0.0.5:9090",
+					"membership.tags.url=http://admin:1234@db", "management.endpoints.web.exposure.include=cluster")
+			.run((context) -> {
+				ClusterEndpoint endpoint = context.getBean(ClusterEndpoint.class);
+				List<String> address = List.of("grpc-address=10.0.0.5:9090");
+				assertThat(endpoint.cluster(null, address, null).members()).hasSize(1);
+				ClusterEndpointWebExtension web = new ClusterEndpointWebExtension(endpoint);
+				Duration timeout = Duration.ofMillis(50);
+				assertThat(web.send("queries", "any", null, null, null, address, true, null, timeout).getStatus())
+					.isEqualTo(200);
+				List<String> guess = List.of("url=admin:1");
+				assertThat(web.send("queries", "any", null, null, null, guess, true, null, timeout).getStatus())
+					.isEqualTo(400);
+			});
 	}
 
 	private ApplicationContextRunner withKeyring(Keyring keyring) {

@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
+import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
@@ -173,7 +175,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 			throw new BadRequestException("Names that begin with " + DefaultQueryRequest.INTERNAL_PREFIX
 					+ " are reserved for Serf's internal queries.", List.of());
 		}
-		if (!this.endpoint.mask(request.tags()).equals(request.tags())) {
+		if (request.tags().entrySet().stream().anyMatch((tag) -> isMasked(tag.getKey(), tag.getValue()))) {
 			throw new BadRequestException("A query cannot select members by a masked tag.", List.of());
 		}
 		if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(MAX_QUERY_TIMEOUT) > 0) {
@@ -186,6 +188,16 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 				"The query could not be sent");
 		return new QueryResultDescriptor(result.acks(), result.answers().stream().map(Answer::of).toList(),
 				result.refusals());
+	}
+
+	/**
+	 * Also checks the members' values, because an expression that looks like an address
+	 * could match part of a masked URL and reveal it piece by piece.
+	 */
+	private boolean isMasked(String name, String expression) {
+		Stream<ClusterMember> members = requireSerfCluster().allMembers().stream();
+		return Stream.concat(Stream.of(expression), members.map((it) -> it.tags().getOrDefault(name, expression)))
+			.anyMatch((it) -> !this.endpoint.mask(Map.of(name, it)).containsValue(it));
 	}
 
 	private Cluster requireSerfCluster() {

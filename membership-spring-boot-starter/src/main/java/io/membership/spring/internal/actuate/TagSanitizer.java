@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.Sanitizer;
@@ -17,11 +18,17 @@ import org.springframework.boot.actuate.endpoint.SanitizingFunction;
  */
 public final class TagSanitizer {
 
+	/** Matches a host with an optional scheme and port, and nothing else. */
+	private static final Pattern ADDRESS = Pattern.compile("([\\w+.-]+://)?([\\w.-]+|\\[[\\w:.%]+])(:\\d{1,5})?");
+
 	private final Sanitizer sanitizer;
 
 	public TagSanitizer(List<SanitizingFunction> functions) {
 		List<SanitizingFunction> all = new ArrayList<>(functions);
-		all.add(SanitizingFunction.sanitizeValue().ifLikelySensitive());
+		all.add(SanitizingFunction.sanitizeValue().ifLikelyCredential().ifValueStringMatches(".*://[^/]*@.*"));
+		// Spring Boot masks every URL and address, which would hide where members listen.
+		SanitizingFunction urls = SanitizingFunction.sanitizeValue().ifLikelySensitive();
+		all.add((it) -> ADDRESS.matcher(String.valueOf(it.getValue())).matches() ? it : urls.applyUnlessFiltered(it));
 		this.sanitizer = new Sanitizer(all);
 	}
 

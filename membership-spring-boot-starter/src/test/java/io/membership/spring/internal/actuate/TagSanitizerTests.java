@@ -1,0 +1,36 @@
+package io.membership.spring.internal.actuate;
+
+import java.util.List;
+import java.util.Map;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class TagSanitizerTests {
+
+	private final TagSanitizer sanitizer = new TagSanitizer(
+			List.of(SanitizingFunction.sanitizeValue().ifKeyEquals("membership.tags.private-url")));
+
+	@ParameterizedTest
+	@CsvSource({ "grpc-address, 10.0.0.5:9090", "url, http://10.0.0.5:8080", "address, 10.0.0.5",
+			"baseUri, https://shop-1.example.org", "address, [2001:db8::5]:9090", "url, git+ssh://shop_1:22",
+			"docs, https://example.org/@shop" })
+	void anAddressIsShown(String name, String value) {
+		assertThat(this.sanitizer.sanitize(Map.of(name, value))).containsEntry(name, value);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "url, http://admin:secret@db:80", "url, http://secret@db", "address, admin:secret@db:80",
+			"address, admin:secret", "url, https://db/secret", "url, https://db?secret", "url, https://db#secret",
+			"url, sqlserver://db:1433;password=secret", "urls, 'http://db,http://secret@db'", "password, db:80",
+			"api-key, secret", "credentials-url, http://db:80", "private-url, http://db:80",
+			"database, postgres://admin:secret@db/shop" })
+	void aValueThatCanHoldASecretIsMasked(String name, String value) {
+		assertThat(this.sanitizer.sanitize(Map.of(name, value))).containsEntry(name, "******");
+	}
+
+}
