@@ -60,7 +60,7 @@ function draw() {
   list(parts.services, services.flatMap((service) => {
     const shown = service.instances.filter((instance) => page.has(instance));
     const summary = `${service.instances.filter(isPassing).length} of ${service.instances.length} passing`;
-    return shown.length ? {key: service.name, version: JSON.stringify([shown, shown.map(scopeOf), summary, self]), render: () => card(service, shown, summary)} : [];
+    return shown.length ? {key: service.name, version: JSON.stringify([shown, shown.map(scopeOf), shown.map(reasonOf), summary, self]), render: () => card(service, shown, summary)} : [];
   }));
 }
 
@@ -89,10 +89,16 @@ function scopeOf({member, id}) {
   return has('_node_maintenance') ? 'member' : has(`_service_maintenance:${id}`) ? 'service' : null;
 }
 
+/** A failed member cannot announce a reason, so its instances would be critical without one. */
+function reasonOf(instance) {
+  const failed = !isPassing(instance) && store.members.some(({name, status}) => name === instance.member && status === 'failed');
+  return instance.metadata?.[REASON]?.replace(/^maintenance:? /, '') ?? (failed && 'its member has failed');
+}
+
 function row(instance) {
   const own = instance.member === store.cluster?.self.name;
   const scope = scopeOf(instance);
-  const reason = instance.metadata?.[REASON]?.replace(/^maintenance:? /, '');
+  const reason = reasonOf(instance);
   return el('tr', {}, el('th', {scope: 'row', class: 'name'}, memberLink(instance.member), own && el('span', {class: 'tag'}, 'this member')),
     el('td', {}, condition(instance), instance.stale && el('span', {class: 'tag'}, 'last known'),
       reason && el('span', {class: 'note'}, reason)),

@@ -229,6 +229,34 @@ class ConsolePageTests {
 	}
 
 	@Test
+	void theCacheTagIsHidden() throws IOException {
+		this.stub.showMembers(3);
+		try (BrowserTab page = browser.open(this.stub.address() + "#members", 1280, 900, "light")) {
+			page.await("document.querySelectorAll('.members tbody tr').length === 3");
+			page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve("tags.png"));
+			for (String view : List.of("members/shop-2", "overview")) {
+				open(page, view);
+				page.await("document.querySelector('main').textContent.includes('role=')");
+				assertThat(page.evaluate("document.querySelector('main').innerHTML").asString()).as(view)
+					.doesNotContain("_cache");
+			}
+		}
+	}
+
+	@Test
+	void anInstanceOfAFailedMemberShowsWhyItIsCritical() throws IOException {
+		this.stub.showMembers(3);
+		try (BrowserTab page = browser.open(this.stub.address() + "#services", 1280, 900, "light")) {
+			page.await("document.querySelector('.actions button') !== null");
+			page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve("failed-member.png"));
+			assertThat(page
+				.evaluate("[...document.querySelectorAll('main .note')].map((it) => it.closest('tr').innerText).join()")
+				.asString()).containsSubsequence("shop-3", "critical", "its member has failed")
+				.containsOnlyOnce("shop-");
+		}
+	}
+
+	@Test
 	void theServicesOfAnOpenMemberFollowItsFailure() {
 		this.stub.showMembers(2);
 		try (BrowserTab page = browser.open(this.stub.address() + "#members/shop-2", 1280, 900, "light")) {

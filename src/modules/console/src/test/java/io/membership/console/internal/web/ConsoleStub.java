@@ -140,7 +140,7 @@ final class ConsoleStub implements AutoCloseable {
 		double distance = 0.0004 + (number % 9) * 0.0011;
 		return new MemberDescriptor(name, address, (suspect && !failed) ? "suspect" : status,
 				Instant.now().minusSeconds(47L * number * number).toString(),
-				new TreeMap<>(Map.of("role", (number % 3 == 0) ? "stock" : "shop", "zone",
+				new TreeMap<>(Map.of("_cache", "35daf6", "role", (number % 3 == 0) ? "stock" : "shop", "zone",
 						"eu-central-1" + "abc".charAt(number % 3), "version", "2026.11." + number % 4)),
 				null, null, failed ? false : null, failed ? Instant.now().plus(Duration.ofHours(23)).toString() : null,
 				(name.equals(SELF) || failed) ? null : distance * 1000,
