@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.membership.spring.OnQuery;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -26,7 +28,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
+import org.springframework.util.ReflectionUtils.MethodFilter;
 
 /**
  * Finds the annotated methods of all beans in the same way as Spring finds event
@@ -66,10 +68,26 @@ public final class HandlerMethods {
 	}
 
 	private Set<Method> findAnnotatedMethods(Class<?> type) {
-		return MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter) (method) -> {
+		return inspect(type, Set.of(), () -> MethodIntrospector.selectMethods(type, (MethodFilter) (method) -> {
 			MergedAnnotations present = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
 			return this.annotations.stream().anyMatch(present::isPresent);
-		});
+		}));
+	}
+
+	/**
+	 * Inspects the class of a bean, or returns the fallback if its methods name a missing
+	 * class. Spring accepts such a class for an unused lazy bean or the product of a
+	 * factory bean, so an exception would stop an application that starts without a
+	 * member.
+	 */
+	public static <T> T inspect(Class<?> type, T fallback, Supplier<T> inspection) {
+		try {
+			return inspection.get();
+		}
+		catch (IllegalStateException | TypeNotPresentException | LinkageError ex) {
+			LoggerFactory.getLogger(HandlerMethods.class).debug("Skipping {}, whose methods cannot be read", type, ex);
+			return fallback;
+		}
 	}
 
 	private void forEachCandidateBean(BiConsumer<String, Class<?>> candidate) {

@@ -5,7 +5,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Method;
 import java.util.List;
 
+import ch.qos.logback.classic.Level;
 import io.membership.spring.OnUserEvent;
+import io.membership.testing.OptionalDependencyUser;
+import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,6 +30,14 @@ class HandlerMethodLookupTests {
 	@ValueSource(classes = { Plain.class, String.class, int[].class })
 	void otherTypesAreLeftOut(Class<?> type) {
 		assertThat(findIn(type)).isEmpty();
+	}
+
+	@Test
+	void aClassThatNamesAMissingClassIsSkippedAndLogged() {
+		try (RecordedLog log = new RecordedLog(HandlerMethods.class.getName(), Level.DEBUG)) {
+			assertThat(findIn(OptionalDependencyUser.withoutDependency())).isEmpty();
+			assertThat(log.messagesAt(Level.DEBUG)).singleElement().asString().contains("OptionalDependencyUser");
+		}
 	}
 
 	private static List<Method> findIn(Class<?> type) {

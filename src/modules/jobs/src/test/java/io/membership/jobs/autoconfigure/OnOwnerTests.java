@@ -15,10 +15,12 @@ import io.membership.jobs.Owners;
 import io.membership.jobs.Quorum;
 import io.membership.jobs.event.OwnersChangedEvent;
 import io.membership.jobs.internal.actuate.JobsEndpointContributor.JobDescriptor;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.actuate.ClusterEndpoint;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.testing.GoProcess;
+import io.membership.testing.OptionalDependencyUser;
 import io.membership.testing.Ports;
 import io.membership.testing.RequiresGoMemberlist;
 import io.membership.testing.TestApplications;
@@ -28,8 +30,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -84,6 +88,28 @@ class OnOwnerTests {
 		await("the work of the member that is left").until(() -> alone.runs() > before);
 		await("the events").until(() -> alone.heard().lastIndexOf("[one]") > alone.heard().indexOf("[one, two]"));
 		assertThat(alone.heard()).containsSubsequence("[one]", "[one, two]", "[one]");
+	}
+
+	@Test
+	void theProductOfAFactoryBeanCanNameAMissingClass() throws ReflectiveOperationException {
+		Object product = OptionalDependencyUser.withoutDependency().getConstructor().newInstance();
+		FactoryBean<Object> factory = new FactoryBean<>() {
+
+			@Override
+			public Object getObject() {
+				return product;
+			}
+
+			@Override
+			public Class<?> getObjectType() {
+				return product.getClass();
+			}
+
+		};
+		ConfigurableApplicationContext context = this.applications.withSources(WithoutScheduling.class)
+			.withInitializer((it) -> it.registerBean("client", FactoryBean.class, () -> factory))
+			.start("one");
+		assertThat(context.getBean("client")).isSameAs(product);
 	}
 
 	@Test
@@ -277,6 +303,13 @@ class OnOwnerTests {
 				this.events.add(this.node.memberlist().isActive() ? "interrupted as a member" : "already left");
 			}
 		}
+
+	}
+
+	/** With scheduling, Spring itself fails on a product that names a missing class. */
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, MembershipJobsAutoConfiguration.class })
+	static class WithoutScheduling {
 
 	}
 

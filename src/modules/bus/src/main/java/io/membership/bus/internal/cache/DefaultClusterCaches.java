@@ -1,5 +1,6 @@
 package io.membership.bus.internal.cache;
 
+import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.internal.SafeText;
+import io.membership.spring.internal.handler.HandlerMethods;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,7 +88,9 @@ public final class DefaultClusterCaches
 					&& used.getClass() == SimpleCacheResolver.class && !AopUtils.isAopProxy(used.getCacheManager())) {
 				Stream.of(beans.getBeanNamesForType(Object.class, true, false))
 					.flatMap((name) -> Stream.ofNullable(beans.getType(name, false)).map(ClassUtils::getUserClass))
-					.flatMap((type) -> Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type))
+					.flatMap((type) -> Stream
+						.of(HandlerMethods.inspect(type, new Method[0],
+								() -> ReflectionUtils.getUniqueDeclaredMethods(type)))
 						.flatMap((method) -> Stream.ofNullable(source.getCacheOperations(method, type))))
 					.flatMap(Collection::stream)
 					.filter((each) -> each.getCacheManager().isEmpty() && each.getCacheResolver().isEmpty())

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import io.membership.bus.ReceivedRemoteEvent;
+import io.membership.testing.OptionalDependencyUser;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
@@ -136,6 +139,17 @@ class ListedCacheAutoConfigurationTests {
 				.withUserConfiguration(ProxiedConfigurer.class)
 				.run((child) -> assertThat(child).hasNotFailed());
 		});
+	}
+
+	@Test
+	@Tag("ci")
+	void anUnusedLazyBeanCanNameAMissingClass() {
+		RootBeanDefinition unused = new RootBeanDefinition();
+		unused.setTargetType(OptionalDependencyUser.withoutDependency());
+		unused.setLazyInit(true);
+		configure(shop(false), TransactionAwareCacheManagerProxy::new)
+			.withInitializer((context) -> ((BeanDefinitionRegistry) context).registerBeanDefinition("unused", unused))
+			.run(this::assertThatEvictionsApply);
 	}
 
 	private ApplicationContextRunner shop(boolean lazy) {

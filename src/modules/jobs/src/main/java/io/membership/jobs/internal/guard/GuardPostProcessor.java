@@ -145,7 +145,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
-		if (!isEligible(type)) {
+		if (!HandlerMethods.inspect(type, false, () -> isEligible(type))) {
 			return bean;
 		}
 		Set<Method> methods = findGuardedMethods(type);
