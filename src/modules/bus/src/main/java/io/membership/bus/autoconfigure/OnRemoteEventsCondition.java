@@ -11,6 +11,7 @@ import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
@@ -25,7 +26,11 @@ final class OnRemoteEventsCondition extends SpringBootCondition {
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		Binder binder = Binder.get(context.getEnvironment());
+		return evaluate(context.getEnvironment());
+	}
+
+	static ConditionOutcome evaluate(Environment environment) {
+		Binder binder = Binder.get(environment);
 		Set<String> caches = binder.bind("membership.remote-events.caches", Bindable.setOf(String.class))
 			.orElse(Set.of());
 		String obstacle = null;

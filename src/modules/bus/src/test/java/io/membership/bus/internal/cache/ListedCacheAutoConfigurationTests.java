@@ -21,6 +21,7 @@ import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.Cacheable;
@@ -150,6 +151,27 @@ class ListedCacheAutoConfigurationTests {
 		configure(shop(false), TransactionAwareCacheManagerProxy::new)
 			.withInitializer((context) -> ((BeanDefinitionRegistry) context).registerBeanDefinition("unused", unused))
 			.run(this::assertThatEvictionsApply);
+	}
+
+	@Test
+	@Tag("ci")
+	void aCacheThatIsListedOnlyAfterAotProcessingIsRefusedUntilTheAdviceIsFollowed() {
+		ApplicationContextRunner built = new ApplicationContextRunner().withUserConfiguration(Application.class)
+			.withBean(Quotes.class)
+			.withSystemProperties("spring.aot.enabled=true")
+			.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0",
+					"membership.profile=local", "spring.application.name=shop");
+		built.run((context) -> assertThat(context).hasNotFailed());
+		// As with AOT, the property appears after the conditions have been evaluated.
+		ApplicationContextRunner listed = built.withInitializer((context) -> context
+			.addBeanFactoryPostProcessor((beans) -> TestPropertyValues.of("membership.remote-events.caches=prices")
+				.applyTo(context.getEnvironment(), TestPropertyValues.Type.MAP, "profile")));
+		String advice = "membership.remote-events.enabled=true";
+		listed.run((context) -> assertThat(context).getFailure().hasMessageContaining(advice + " during the build"));
+		listed.withPropertyValues(advice).run(this::assertThatEvictionsApply);
+		for (String off : List.of("membership.enabled=false", "membership.remote-events.enabled=false")) {
+			listed.withPropertyValues(off).run((context) -> assertThat(context).hasNotFailed());
+		}
 	}
 
 	private ApplicationContextRunner shop(boolean lazy) {
