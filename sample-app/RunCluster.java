@@ -210,7 +210,7 @@ public final class RunCluster {
 		lines.add("  ask for the members    " + (WINDOWS ? "curl.exe " : "curl ") + endpoint());
 		lines.add("  ask all for their load " + post("queries", "load"));
 		lines.add("  say hello to all       " + post("events", "hello"));
-		lines.add("                         each console shows the event under Messages");
+		lines.add("                         each console shows the event under Queries");
 		lines.addAll(List.of("", "Press Ctrl-C to stop all three. Their output follows:", ""));
 		System.out.println(String.join(System.lineSeparator(), lines));
 	}

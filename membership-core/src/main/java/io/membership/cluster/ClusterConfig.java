@@ -109,7 +109,7 @@ public interface ClusterConfig {
 
 	/**
 	 * Whether acks carry a network coordinate, which makes them slightly larger.
-	 * Round-trip estimates and ordering members by distance depend on it.
+	 * Round-trip estimates depend on it.
 	 */
 	boolean coordinates();
 

@@ -28,7 +28,8 @@ import org.springframework.core.env.PropertySource;
  * Reports the {@code membership.*} settings that Spring Boot would ignore silently:
  * unknown keys, values of the wrong shape, and keys whose module is missing or which
  * belong to the other protocol. An unknown key is a warning, unless it concerns security;
- * the others fail the startup. Values are never reported.
+ * the others fail the startup. Values are never reported. Unknown keys are detected only
+ * if the configuration metadata is complete.
  */
 public final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructureBean {
 

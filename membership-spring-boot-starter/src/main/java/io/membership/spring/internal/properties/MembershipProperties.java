@@ -61,8 +61,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param metadata Text that other members see, up to 512 bytes in UTF-8. Requires
  * memberlist's protocol; Serf's has tags.
  * @param coordinates Whether acks carry a network coordinate, which makes them slightly
- * larger. Round-trip estimates and ordering members by distance depend on it. Requires
- * Serf's protocol.
+ * larger. Round-trip estimates depend on it. Requires Serf's protocol.
  * @param seeds Ways to find members to join, besides the list of addresses.
  * @param encryption Encryption of everything that the member sends.
  * @param ssl TLS between members.

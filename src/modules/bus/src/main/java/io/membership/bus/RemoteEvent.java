@@ -23,7 +23,7 @@ import org.springframework.context.event.EventListener;
  *
  * On an interface or a superclass, the annotation applies to all subtypes. The class of
  * an event must not have type parameters or extend {@code ApplicationEvent}, because a
- * receiver could restore neither the type arguments nor the event source. In a
+ * receiver could restore neither the type arguments nor the event source. In a database
  * transaction, the event is sent after the commit, and not at all after a rollback. It is
  * sent as JSON, regardless of the application's JSON settings, and is limited to 1 MiB. A
  * member receives it if it has {@code membership.remote-events.enabled=true} and the same

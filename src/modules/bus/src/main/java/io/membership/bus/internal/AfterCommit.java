@@ -8,7 +8,8 @@ import org.springframework.util.ClassUtils;
  * Decides when remote events and cache evictions are sent: after the current transaction
  * has committed, never after a rollback, and immediately if there is no transaction or it
  * has already ended. Otherwise other members could act on data that is not visible yet,
- * or never will be.
+ * or never will be. A transaction without synchronization, such as a Kafka-only one,
+ * cannot be detected.
  */
 final class AfterCommit {
 
