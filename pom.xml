@@ -40,7 +40,6 @@
 		<module>src/testing/campaign</module>
 		<module>src/modules/starter-test</module>
 		<module>src/modules/jobs</module>
-		<module>src/modules/leadership</module>
 		<module>src/modules/agent</module>
 		<module>src/modules/bus</module>
 		<module>src/modules/console</module>
@@ -50,7 +49,6 @@
 		<module>src/samples/stock</module>
 		<module>src/samples/shop</module>
 		<module>src/samples/memberlist</module>
-		<module>src/samples/leader</module>
 	</modules>
 
 	<properties>
@@ -75,8 +73,6 @@
 		<spring-boot-admin.version>4.1.5</spring-boot-admin.version>
 		<spring-retry.version>2.0.13</spring-retry.version>
 		<axe-core.version>4.6.3</axe-core.version>
-		<!-- Consensus, for membership-leadership. -->
-		<ratis.version>3.3.0</ratis.version>
 		<msgpack.version>0.9.12</msgpack.version>
 		<immutables.version>2.12.2</immutables.version>
 		<re2j.version>1.8</re2j.version>
@@ -152,11 +148,6 @@
 			</dependency>
 			<dependency>
 				<groupId>io.membership</groupId>
-				<artifactId>membership-leadership</artifactId>
-				<version>${project.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>io.membership</groupId>
 				<artifactId>membership-agent</artifactId>
 				<version>${project.version}</version>
 			</dependency>
@@ -207,21 +198,6 @@
 				<groupId>org.springframework.retry</groupId>
 				<artifactId>spring-retry</artifactId>
 				<version>${spring-retry.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>org.apache.ratis</groupId>
-				<artifactId>ratis-server</artifactId>
-				<version>${ratis.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>org.apache.ratis</groupId>
-				<artifactId>ratis-grpc</artifactId>
-				<version>${ratis.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>org.apache.ratis</groupId>
-				<artifactId>ratis-metrics-default</artifactId>
-				<version>${ratis.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>com.google.errorprone</groupId>

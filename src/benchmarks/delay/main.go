@@ -1,8 +1,8 @@
 // Command delay simulates a distant network for real sockets, without netem. It returns each IPv4 packet of a tun
 // device after half a round trip, with its addresses swapped. Local programs then reach each other at the address of
-// the device's peer. With "forward", the addresses are unchanged, so the kernel routes the packet on to another host.
+// the device's peer.
 //
-//	delay DEVICE ROUND_TRIP [forward]
+//	delay DEVICE ROUND_TRIP
 package main
 
 import (
@@ -21,7 +21,6 @@ type packet struct {
 func main() {
 	roundTrip, err := time.ParseDuration(os.Args[2])
 	check(err)
-	forward := len(os.Args) > 3 && os.Args[3] == "forward"
 	device := open(os.Args[1])
 	inTransit := make(chan packet, 1<<18)
 	go func() {
@@ -37,11 +36,9 @@ func main() {
 		check(err)
 		if buffer[0]>>4 == 4 {
 			data := append([]byte(nil), buffer[:size]...)
-			if !forward {
-				// Swapping the addresses does not change any checksum.
-				copy(data[12:16], buffer[16:20])
-				copy(data[16:20], buffer[12:16])
-			}
+			// Swapping the addresses does not change any checksum.
+			copy(data[12:16], buffer[16:20])
+			copy(data[16:20], buffer[12:16])
 			inTransit <- packet{time.Now().Add(roundTrip / 2), data}
 		}
 	}

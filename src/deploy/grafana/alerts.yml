@@ -198,7 +198,7 @@ groups:
 
       - alert: MembershipCertificateExpiring
         expr: >-
-          (membership_certificate_expiry_seconds < 604800 or membership_leadership_certificate_expiry_seconds < 604800)
+          membership_certificate_expiry_seconds < 604800
           and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
         for: 5m
         labels:
@@ -230,30 +230,4 @@ groups:
           severity: critical
         annotations:
           summary: "No member of {{ or $labels.membership_cluster `the cluster` }} runs {{ $labels.membership_job }}"
-          description: "Restart failed members or repair the network to restore the quorum. For a name that starts with leader:, check the voters."
-
-      # A normal election can look like a whole scrape interval without a leading voter.
-      # Members that do not vote report 0, so this also fires when all voters have stopped.
-      - alert: MembershipNoLeadingVoter
-        expr: >-
-          max by (membership_cluster) (membership_leadership_voter_leading
-            and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running) == 0
-        for: 2m
-        labels:
-          severity: critical
-        annotations:
-          summary: "There is no leading voter in {{ or $labels.membership_cluster `the cluster` }}"
-          description: "Make sure that a majority of the voters run and can reach each other. The log and the health details of each voter say what it waits for."
-
-      - alert: MembershipVotersMissing
-        expr: >-
-          sum by (membership_cluster) (max by (membership_cluster, instance) (membership_leadership_voter_running)
-            and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running)
-          < max by (membership_cluster) (membership_leadership_voter_expected
-            and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running)
-        for: 5m
-        labels:
-          severity: warning
-        annotations:
-          summary: "Only {{ $value }} voters of {{ or $labels.membership_cluster `the cluster` }} are running"
-          description: "Start the missing voters under their configured names before the majority is lost. If all are up, follow the advice in their health details."
+          description: "Restart failed members or repair the network to restore the quorum."

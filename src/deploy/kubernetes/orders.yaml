@@ -28,7 +28,7 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: orders-member
+  name: "orders"
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow
@@ -36,7 +36,6 @@ spec:
     matchLabels:
       app.kubernetes.io/name: "orders"
       app.kubernetes.io/instance: "orders"
-      app.kubernetes.io/component: member
 ---
 # The seeds: all pods of the cluster. They are listed before they are ready, because members may wait for each other.
 apiVersion: v1
@@ -74,14 +73,12 @@ spec:
     matchLabels:
       app.kubernetes.io/name: "orders"
       app.kubernetes.io/instance: "orders"
-      app.kubernetes.io/component: member
   strategy:
     rollingUpdate:
       maxUnavailable: 0
   template:
     metadata:
       labels:
-        app.kubernetes.io/component: member
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: orders
         membership.io/cluster: orders
@@ -105,7 +102,6 @@ spec:
             matchLabels:
               app.kubernetes.io/name: "orders"
               app.kubernetes.io/instance: "orders"
-              app.kubernetes.io/component: member
           matchLabelKeys: [pod-template-hash]
         - topologyKey: "topology.kubernetes.io/zone"
           maxSkew: 1
@@ -114,7 +110,6 @@ spec:
             matchLabels:
               app.kubernetes.io/name: "orders"
               app.kubernetes.io/instance: "orders"
-              app.kubernetes.io/component: member
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: application

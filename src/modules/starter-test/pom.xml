@@ -50,11 +50,6 @@
 
 		<dependency>
 			<groupId>io.membership</groupId>
-			<artifactId>membership-leadership</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>io.membership</groupId>
 			<artifactId>membership-jobs</artifactId>
 			<scope>test</scope>
 		</dependency>

@@ -33,7 +33,7 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
-			<artifactId>membership-leadership</artifactId>
+			<artifactId>membership-jobs</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

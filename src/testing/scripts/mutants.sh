@@ -101,24 +101,12 @@ mutant 'a removed CA keeps its connections' TlsAdmissionTests#aCertificateStopsW
   TrustMonitor.java 'this.trustStoreGeneration == this.engines.generation()' 'true'
 mutant 'a new truststore goes unnoticed' SslBundleEnginesTests#anotherAuthorityStartsANewGeneration \
   SslBundleEngines.java 'sameTrust ? 0 : 1' '0'
-mutant 'voters keep untrusted connections' EncryptedVotersTests#anOpenConnectionEndsWhenTheAuthorityOfItsClientIsRemoved \
-  AnyNameTrustManager.java 'engine.closeOutbound();' ''
 mutant 'a reload looks like an exit' TlsAdmissionTests#aReloadClosesAnIdleConnectionWithoutTheResetThatSignalsAnExit \
   TrustMonitor.java 'Connector.setLinger(connection, -1);' 'connection.pipeline().firstContext().close();'
 mutant 'a reload keeps the old authorities' AuthorityReplacementTests#membersReachEachOtherAtEveryStepAndOnlyTheLastLocksOutOldCertificates \
   SslBundleEngines.java 'new LoadedBundle(bundle.createSslContext(),' 'new LoadedBundle((generation > 0) ? this.loadedBundle.context : bundle.createSslContext(),'
-mutant 'voters listen without TLS' LeadershipSettingsTests#anOpenAddressNeedsCertificates \
-  LeadershipSettings.java '!encrypted && !address.isLoopbackAddress()' 'false'
-mutant 'voters do not require a client certificate' EncryptedVotersTests#onlyMembersWithACertificateOfTheClusterGetAnAnswer \
-  RatisEngine.java 'current.trustManager(), true)' 'current.trustManager(), false)'
-mutant 'voters are called without TLS' ForgedVoterTests#withoutTlsOnlyVotersOnTheLoopbackInterfaceAreCalled \
-  GossipedVoters.java 'return this.tlsEnabled ||' 'return true ||'
-mutant 'voters need no truststore' ForgedVoterTests#aBundleWithoutATruststoreFailsTheStartupInsteadOfTrustingPublicAuthorities \
-  ratis/Certificates.java 'bundle.getStores().getTrustStore() == null' 'false'
 mutant 'a module reads serialized objects' ModuleArchitectureTests#nothingReadsSerializedObjectsOrWritesToTheStandardStreams \
-  VoterTag.java 'String toTagValue() {' 'Object read(java.io.ObjectInputStream in) throws Exception { return in.readObject(); } String toTagValue() {'
-mutant 'the documented filter allows any class' SerializationFilterTests#theDocumentedFilterStopsAHostileVoterAndAllowsAFailover \
-  reference/voters.md 'protocol.**;!*' 'protocol.**'
+  RemoteEventsLostEvent.java '@Override' 'Object read(java.io.ObjectInputStream in) throws Exception { return in.readObject(); } @Override'
 mutant 'the keys endpoint is writable' WriteOperationSecurityTests#exposingTheEndpointsEnablesNoWriteOperation \
   ClusterKeysEndpoint.java 'Access.READ_ONLY' 'Access.UNRESTRICTED'
 mutant 'the refresh endpoint is writable' ModuleArchitectureTests#noEndpointIsWritableByDefault \
@@ -140,7 +128,7 @@ mutant 'line breaks are not escaped' HostileTrafficTests#aHostileNameIsOneLineIn
 mutant 'each member gets a meter' HostileNamesTests#tenThousandNamesCreateNoMeters \
   ClusterMeters.java 'bindDrops(meters);' 'bindDrops(meters); this.memberlist.subscribeToMembers((change, member) -> registry.counter("changes", "member", member.name()));'
 mutant 'a module logs a name without escaping it' UntrustedTextTests#textFromOtherMembersIsEscapedBeforeItIsLoggedOrThrown \
-  VoterRunner.java 'SafeText.of(status.leader())' 'status.leader()'
+  handler/QueryResponder.java 'SafeText.of(query.name())' 'query.name()'
 mutant 'nesting is not limited' MessageCodecTests#theNestingDepthOfAnUnknownFieldIsLimited \
   MsgpackScanner.java 'MAX_DEPTH = 16' 'MAX_DEPTH = 100_000'
 mutant 'decompression is not limited' PacketCodecTests#droppingABombAllocatesLessThanTwiceThePacketLimit \

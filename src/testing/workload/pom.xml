@@ -51,11 +51,6 @@
 		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
-			<artifactId>membership-leadership</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>io.membership</groupId>
 			<artifactId>membership-test-support</artifactId>
 			<scope>test</scope>
 		</dependency>

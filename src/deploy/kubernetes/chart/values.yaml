@@ -7,7 +7,6 @@ imagePullSecrets: []
 # Ignored with autoscaling. Set it to null if another autoscaler, such as KEDA, scales the Deployment.
 replicas: 3
 
-# Scales the Deployment, but not the voters.
 autoscaling:
   enabled: false
   minReplicas: 3
@@ -24,7 +23,7 @@ extraPorts: []
 # The defaults request the actuator's health groups, and follow the ports and the context path in env.
 livenessProbe: {}
 readinessProbe: {}
-# Defaults to the check of the liveness probe, for up to two minutes. Voters use only its delay, period and timeout.
+# Defaults to the check of the liveness probe, for up to two minutes.
 startupProbe: {}
 
 # Releases in one namespace with the same value form one cluster. Defaults to the release name.
@@ -35,17 +34,6 @@ encryption:
   # Set it if a tool renders the chart without access to the API server, as helm template and Argo CD do.
   existingSecret: ""
 
-# Requires membership-leadership in the image.
-leadership:
-  enabled: false
-  # Pods of the StatefulSet RELEASE-voter, in addition to replicas. Use 0 if another release of the cluster has the voters.
-  # To change the number, first upgrade to 0, as the guide describes.
-  voters: 3
-  # Secret with tls.crt, tls.key and ca.crt. By default, the first release of a cluster generates CLUSTER-leadership.
-  existingSecret: ""
-  storage: 1Gi
-  storageClassName: ""
-
 # Environment variables by name. Each is a value, or a source such as {secretKeyRef: {name: db, key: password}}.
 # They replace the chart's variables for the same property, in any spelling.
 env: {}
@@ -54,7 +42,7 @@ envFrom: []
 
 # Time for load balancers and kube-proxy to stop routing to a pod before it receives SIGTERM.
 preStopSeconds: 5
-# Time from SIGTERM to SIGKILL. It covers the web server's graceful shutdown (30 s), the handover of roles and the leave.
+# Time from SIGTERM to SIGKILL. It covers the web server's graceful shutdown (30 s), running jobs and the leave.
 shutdownSeconds: 55
 
 # No CPU limit: a throttled member looks as if it had failed.

@@ -17,10 +17,6 @@
 	<dependencies>
 		<dependency>
 			<groupId>io.membership</groupId>
-			<artifactId>membership-leadership</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>io.membership</groupId>
 			<artifactId>membership-jobs</artifactId>
 		</dependency>
 		<dependency>

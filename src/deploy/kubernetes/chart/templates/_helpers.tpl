@@ -12,18 +12,8 @@ app.kubernetes.io/name: {{ .Release.Name | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
-{{/* Selects the pods of one workload. Takes the root context and the component, "member" or "voter". */}}
-{{- define "membership.selector" -}}
-{{ include "membership.releaseSelector" (first .) }}
-app.kubernetes.io/component: {{ last . }}
-{{- end }}
-
 {{- define "membership.keySecret" -}}
 {{ .Values.encryption.existingSecret | default (printf "%s-gossip" (include "membership.cluster" .)) }}
-{{- end }}
-
-{{- define "membership.certificateSecret" -}}
-{{ .Values.leadership.existingSecret | default (printf "%s-leadership" (include "membership.cluster" .)) }}
 {{- end }}
 
 {{/* Reduces the spellings of one property to one: Spring Boot binds A_B_C, A_BC, a.b-c and the list element A_BC_0 alike. */}}
@@ -33,8 +23,8 @@ app.kubernetes.io/component: {{ last . }}
 
 {{/* The ports as JSON. Probes, Services and the network policy follow a port that env moves. */}}
 {{- define "membership.ports" -}}
-{{- $names := dict "SERVERPORT" "http" "MANAGEMENTSERVERPORT" "management" "MEMBERSHIPBINDPORT" "gossip" "MEMBERSHIPLEADERSHIPPORT" "voter" }}
-{{- $ports := dict "http" .Values.port "gossip" 7946 "voter" 7947 }}
+{{- $names := dict "SERVERPORT" "http" "MANAGEMENTSERVERPORT" "management" "MEMBERSHIPBINDPORT" "gossip" }}
+{{- $ports := dict "http" .Values.port "gossip" 7946 }}
 {{- range $variable, $value := .Values.env }}
   {{- with get $names (include "membership.property" $variable) }}
     {{- if le (int $value) 0 }}
@@ -89,50 +79,24 @@ app.kubernetes.io/component: {{ last . }}
 {{/* The container's variables. Those of env come last, so that they can refer to the others as $(NAME). */}}
 {{/* JAVA_TOOL_OPTIONS stays unset, because it would replace the value from the image or from envFrom. */}}
 {{- define "membership.env" -}}
-{{- $root := first . }}
-{{- $values := $root.Values }}
-{{- $ports := include "membership.ports" $root | fromJson }}
+{{- $ports := include "membership.ports" . | fromJson }}
 {{- $defaults := dict
   "POD_IP" (dict "fieldRef" (dict "fieldPath" "status.podIP"))
   "JDK_JAVA_OPTIONS" "-XX:+ExitOnOutOfMemoryError"
   "SERVER_PORT" $ports.http
   "MEMBERSHIP_BINDPORT" $ports.gossip
-  "MEMBERSHIP_JOIN" (printf "%s-gossip:%d" $root.Release.Name (int $ports.gossip))
-  "MEMBERSHIP_CLUSTERNAME" (printf "%s.%s" (include "membership.cluster" $root) $root.Release.Namespace)
+  "MEMBERSHIP_JOIN" (printf "%s-gossip:%d" .Release.Name (int $ports.gossip))
+  "MEMBERSHIP_CLUSTERNAME" (printf "%s.%s" (include "membership.cluster" .) .Release.Namespace)
   "MEMBERSHIP_ENCRYPTION_REQUIRED" true
-  "MEMBERSHIP_ENCRYPTION_KEYS" (dict "secretKeyRef" (dict "name" (include "membership.keySecret" $root) "key" "key")) }}
-{{- if $values.leadership.enabled }}
-  {{- $_ := merge $defaults (dict
-    "MEMBERSHIP_LEADERSHIP_SSL_BUNDLE" "leadership"
-    "SPRING_SSL_BUNDLE_PEM_LEADERSHIP_KEYSTORE_CERTIFICATE" "file:/etc/leadership/tls.crt"
-    "SPRING_SSL_BUNDLE_PEM_LEADERSHIP_KEYSTORE_PRIVATEKEY" "file:/etc/leadership/tls.key"
-    "SPRING_SSL_BUNDLE_PEM_LEADERSHIP_TRUSTSTORE_CERTIFICATE" "file:/etc/leadership/ca.crt"
-    "SPRING_SSL_BUNDLE_PEM_LEADERSHIP_RELOADONUPDATE" true) }}
-{{- end }}
-{{- if eq (last .) "voter" }}
-  {{- $voters := list }}
-  {{- range until (int $values.leadership.voters) }}
-    {{- $voters = append $voters (printf "%s-voter-%d" $root.Release.Name .) }}
-  {{- end }}
-  {{- $_ := merge $defaults (dict
-    "MANAGEMENT_HEALTH_CLUSTERLEADERSHIP_ENABLED" true
-    "MANAGEMENT_ENDPOINT_HEALTH_GROUP_VOTER_INCLUDE" "livenessState,clusterLeadership"
-    "MANAGEMENT_ENDPOINT_HEALTH_GROUP_VOTER_STATUS_ORDER" "DOWN,UNKNOWN,UP"
-    "MANAGEMENT_ENDPOINT_HEALTH_GROUP_VOTER_STATUS_HTTPMAPPING_DOWN" 503
-    "MANAGEMENT_ENDPOINT_HEALTH_GROUP_VOTER_STATUS_HTTPMAPPING_UNKNOWN" 503
-    "MEMBERSHIP_NODENAME" (dict "fieldRef" (dict "fieldPath" "metadata.name"))
-    "MEMBERSHIP_LEADERSHIP_VOTERS" (join "," $voters)
-    "MEMBERSHIP_LEADERSHIP_PORT" $ports.voter
-    "MEMBERSHIP_LEADERSHIP_STORAGE" "/var/lib/voter") }}
-{{- end }}
-{{- range $variable, $_ := $values.env }}
+  "MEMBERSHIP_ENCRYPTION_KEYS" (dict "secretKeyRef" (dict "name" (include "membership.keySecret" .) "key" "key")) }}
+{{- range $variable, $_ := .Values.env }}
   {{- range $default := keys $defaults }}
     {{- if eq (include "membership.property" $default) (include "membership.property" $variable) }}
       {{- $_ := unset $defaults $default }}
     {{- end }}
   {{- end }}
 {{- end }}
-{{- range list $defaults $values.env }}
+{{- range list $defaults .Values.env }}
 {{- range $variable, $value := . }}
 - name: {{ $variable | quote }}
   {{- if kindIs "map" $value }}

@@ -19,9 +19,6 @@ spec:
       ports:
         - {port: {{ $ports.gossip }}, protocol: UDP}
         - {port: {{ $ports.gossip }}, protocol: TCP}
-        {{- if .Values.leadership.enabled }}
-        - {port: {{ $ports.voter }}, protocol: TCP}
-        {{- end }}
     - ports:
         - {port: {{ $ports.http }}, protocol: TCP}
         {{- range .Values.extraPorts }}

@@ -1,6 +1,5 @@
 package io.membership.compatibility
 
-import io.membership.leadership.LeaderElected
 import io.membership.spring.ClusterTemplate
 import io.membership.jobs.OnOwner
 import io.membership.spring.OnQuery
@@ -137,7 +136,7 @@ open class Jobs(private val steps: Steps) {
 		}
 	}
 
-	@LeaderElected("billing")
+	@OnOwner("billing")
 	@Scheduled(fixedDelay = 100)
 	open suspend fun bill() {
 		println("billing started")

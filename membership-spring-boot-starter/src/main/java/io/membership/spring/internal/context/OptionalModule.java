@@ -31,9 +31,7 @@ record OptionalModule(String artifactId, List<String> propertyPrefixes, List<Str
 			new OptionalModule("membership-discovery", List.of("services", "seeds.discovery-client"),
 					List.of("clusterservices")),
 			// scheduled jobs, owners and quorum
-			new OptionalModule("membership-jobs", List.of("quorum"), List.of()),
-			// leader election
-			new OptionalModule("membership-leadership", List.of("leadership"), List.of("clusterleadership")));
+			new OptionalModule("membership-jobs", List.of("quorum"), List.of()));
 
 	boolean isPresent(ClassLoader classes) {
 		return classes.getResource("META-INF/membership/" + this.artifactId) != null;

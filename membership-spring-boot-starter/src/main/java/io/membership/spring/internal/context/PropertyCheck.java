@@ -130,7 +130,7 @@ public final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrast
 	}
 
 	private static boolean isSecurityProperty(String letters) {
-		return letters.matches("((leadership)?(encrypt|ssl|tls)|rpcauth|transportcidr).*");
+		return letters.matches("(encrypt|ssl|tls|rpcauth|transportcidr).*");
 	}
 
 	/** A key such as {@code MEMBERSHIP_ENCRYPTION_KEY} may feed another property. */

@@ -47,7 +47,6 @@ class PropertyCheckTests {
 					membership.services.registration.name=orders | services.registration.name | discovery
 					membership.seeds.discovery-client=orders | seeds.discovery-client | discovery
 					management.endpoints.web.exposure.include=clusterservices | management.endpoints.web.exposure.include | discovery
-					membership.leadership.voters=one | leadership.voters | leadership
 					""")
 	void aPropertyOfAMissingModuleNamesTheArtifact(String property, String setting, String module) {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(property)).satisfies((ex) -> {

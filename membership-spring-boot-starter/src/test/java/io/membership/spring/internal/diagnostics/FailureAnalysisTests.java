@@ -52,7 +52,6 @@ class FailureAnalysisTests {
 			"bind-address=nowhere.invalid|'nowhere.invalid' is neither an IP address|Use an address without a port",
 			"encryption.keys=c2VjcmV0|The property membership.encryption.keys is invalid: key 1 of 1 has 6 bytes|openssl",
 			"quorum.size=2|membership.quorum.size is invalid: it requires|io.membership:membership-jobs",
-			"leadership.voters=one|membership.leadership.voters is invalid: it requires|io.membership:membership-leadership",
 			"encryption.required=true|The property membership.encryption.required is invalid|Set membership.encryption.keys",
 			"transport.cidrs-allowed=ten|The property membership.transport.cidrs-allowed is invalid: 'ten'|Use CIDR notation",
 			"metadata=a|The property membership.metadata is invalid: Serf's protocol uses|Use membership.tags",

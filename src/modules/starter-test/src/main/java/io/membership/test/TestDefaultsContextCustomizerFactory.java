@@ -54,7 +54,7 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 			Map.entry("transport.tcp-timeout", "10s"));
 
 	/** The properties of the features that the defaults turn off. */
-	private static final String IGNORED = "(join|seeds|encryption|transport.cidrs|rpc|services.consul|leadership).*";
+	private static final String IGNORED = "(join|seeds|encryption|transport.cidrs|rpc|services.consul).*";
 
 	@Override
 	public ContextCustomizer createContextCustomizer(Class<?> testClass,
@@ -105,10 +105,6 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 		}
 		if (ClassUtils.isPresent("io.membership.jobs.Quorum", null)) {
 			defaults.put("membership.quorum.size", "1");
-		}
-		if (ClassUtils.isPresent("io.membership.leadership.Leadership", null)) {
-			defaults.put("membership.leadership.voters", "");
-			defaults.put("membership.leadership.ssl.bundle", "");
 		}
 		return defaults;
 	}

@@ -21,7 +21,6 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.jobs.Owners;
 import io.membership.jobs.Quorum;
-import io.membership.leadership.Leadership;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.actuate.ClusterEndpointContributor;
@@ -59,7 +58,7 @@ class MockedBeansTests {
 			ClusterConfig.class, TransportFactory.class, PayloadCodec.class, PayloadConverter.class,
 			ServiceDiscovery.class, ServiceCatalog.class, LocalServices.class, CatalogConfig.class, AgentLog.class,
 			ClusterEndpoint.class, ClusterHealthIndicator.class, ClusterInfoContributor.class, ServiceRegistry.class,
-			Registration.class, DiscoveryClient.class, Quorum.class, Owners.class, Leadership.class })
+			Registration.class, DiscoveryClient.class, Quorum.class, Owners.class })
 	class AllAtOnce {
 
 		@Autowired
@@ -87,8 +86,6 @@ class MockedBeansTests {
 				.filter((type) -> !type.getName().contains(".internal.") || Stream.of(type.getInterfaces())
 					.map(Class::getName)
 					.anyMatch((name) -> name.matches("io\\.membership\\.(?!.*internal).*")))
-				.filter((type) -> !type.getName().startsWith("io.membership.leadership.")
-						|| Leadership.class.isAssignableFrom(type))
 				// callbacks, which applications define but do not inject
 				.filter((type) -> !GossipObserver.class.isAssignableFrom(type)
 						&& !ClusterEndpointContributor.class.isAssignableFrom(type))

@@ -34,8 +34,8 @@ class OptionalModulesTests {
 	@Test
 	void aMembershipTestRunsWithTheStarterAlone(@TempDir Path folder) {
 		String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-			.filter((entry) -> !entry.matches(
-					".*[/\\\\](modules[/\\\\]|membership-)(agent|bus|channels|discovery|jobs|leadership)[/\\\\].*"))
+			.filter((entry) -> !entry
+				.matches(".*[/\\\\](modules[/\\\\]|membership-)(agent|bus|channels|discovery|jobs)[/\\\\].*"))
 			.collect(Collectors.joining(File.pathSeparator));
 		String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 		// the configuration file of these tests sets properties of the modules

@@ -44,8 +44,6 @@ class SuiteTests {
 			membership:
 			  join: ["${SEED}"]
 			  encryption.keys: ["${NEW_KEY}", "${OLD_KEY}"]
-			  leadership.storage: ${VOTER_DIRECTORY}
-			  leadership.port: ${VOTER_PORT}
 			  rpc.address: ${RPC_ADDRESS}
 			""";
 

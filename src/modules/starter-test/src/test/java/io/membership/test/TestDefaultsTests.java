@@ -51,9 +51,6 @@ class TestDefaultsTests {
 		@Autowired
 		private Quorum quorum;
 
-		@Autowired
-		private Environment environment;
-
 		@Test
 		void isOnTheLoopbackAddressAndAFreePort() {
 			assertThat(this.cluster.memberlist().localMember().address().getAddress().isLoopbackAddress()).isTrue();
@@ -80,11 +77,6 @@ class TestDefaultsTests {
 		@Test
 		void isAQuorumAlone() {
 			assertThat(this.quorum.isPresent()).isTrue();
-		}
-
-		@Test
-		void doesNotVote() {
-			assertThat(this.environment.getProperty("membership.leadership.voters")).isEmpty();
 		}
 
 		@Test

@@ -39,7 +39,6 @@ final class KubernetesCluster implements AutoCloseable {
 		this.controlPlane.startScheduler();
 		startKubeProxy();
 		startCoreDns();
-		createVolumes();
 		kubectl("label", "namespace", "default", "pod-security.kubernetes.io/enforce=restricted");
 		this.kubelet = new Kubelet(this.api, this.network, this.folder);
 	}
@@ -66,16 +65,6 @@ final class KubernetesCluster implements AutoCloseable {
 				}
 				""".formatted(PodNetwork.GATEWAY, this.controlPlane.kubeconfig(), KubernetesControlPlane.CONTEXT));
 		start("coredns", "-conf", configuration.toString());
-	}
-
-	/** There is no provisioner, so the claims of the voters bind to these. */
-	private void createVolumes() {
-		for (int i = 0; i < 8; i++) {
-			this.api.post("/api/v1/persistentvolumes", """
-					{"metadata": {"name": "disk-%d"}, "spec": {"capacity": {"storage": "1Gi"},
-					  "accessModes": ["ReadWriteOnce"], "csi": {"driver": "none.test", "volumeHandle": "%1$d"}}}
-					""".formatted(i));
-		}
 	}
 
 	private void start(String... command) {

@@ -35,8 +35,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Operates the Helm chart on a {@link KubernetesCluster} under request load. The release
- * {@code orders} has one ordinary pod and three voters, all with jobs, and the release
- * {@code shop} calls it. The scenarios share one installation because it is expensive.
+ * {@code orders} has three pods with jobs, and the release {@code shop} calls it. The
+ * scenarios share one installation because it is expensive.
  */
 @Tag("slow")
 @RequiresVirtualNetwork
@@ -48,8 +48,8 @@ class KubernetesScenarioTests {
 
 	private static final List<String> JOBS = List.of("billing", "cleanup");
 
-	private static final List<String> ORDERS = List.of("image=orders:1", "replicas=1", "leadership.enabled=true",
-			"nodeSelector.pool=workers", "env.SPRING_APPLICATION_NAME=orders", "env.POD_JOBS=true");
+	private static final List<String> ORDERS = List.of("image=orders:1", "replicas=3", "nodeSelector.pool=workers",
+			"env.SPRING_APPLICATION_NAME=orders", "env.POD_JOBS=true");
 
 	private Path folder;
 
@@ -67,11 +67,9 @@ class KubernetesScenarioTests {
 		List.of("node-1", "node-2", "node-3").forEach((node) -> this.cluster.kubelet().addNode(node, "workers"));
 		this.cluster.kubelet().addNode("edge", "edge");
 		this.cluster.helm("install", "orders", ORDERS);
-		this.cluster.helm("install", "shop",
-				List.of("image=shop:1", "replicas=1", "cluster=orders", "leadership.enabled=true",
-						"leadership.voters=0", "nodeSelector.pool=edge", "env.SPRING_APPLICATION_NAME=shop",
-						"env.POD_CALLER=true"));
-		awaitSteadyState("orders:1", 4);
+		this.cluster.helm("install", "shop", List.of("image=shop:1", "replicas=1", "cluster=orders",
+				"nodeSelector.pool=edge", "env.SPRING_APPLICATION_NAME=shop", "env.POD_CALLER=true"));
+		awaitSteadyState("orders:1", 3);
 	}
 
 	@BeforeEach
@@ -80,18 +78,12 @@ class KubernetesScenarioTests {
 	}
 
 	@AfterEach
-	void noHealthyMemberWasDeclaredFailedAndNoTwoMembersLed() {
-		note("Calls: %d through the Service, %d by name, %d lost. Longest pauses: %s, %s, leader %s".formatted(
+	void noHealthyMemberWasDeclaredFailed() {
+		note("Calls: %d through the Service, %d by name, %d lost. Longest pauses: %s, %s".formatted(
 				seen("service").size(), seen("catalog").size(), seen("lost").size(), longestPause("billing"),
-				longestPause("cleanup"), longestPause("leader")));
+				longestPause("cleanup")));
 		assertThat(this.cluster.kubelet().problems()).isEmpty();
 		assertThat(seen("failed", 0)).filteredOn((each) -> !this.lostPods.contains(each.detail())).isEmpty();
-		List<Observation> leaders = seen("leader", 0);
-		assertThat(leaders.stream().map((each) -> Long.parseLong(each.detail())).toList()).as("tokens").isSorted();
-		assertThat(leaders.stream()
-			.map((each) -> List.of(each.detail(), each.pod()))
-			.distinct()
-			.map((each) -> each.get(0))).as("tokens of different leaders").doesNotHaveDuplicates();
 	}
 
 	@AfterAll
@@ -103,54 +95,44 @@ class KubernetesScenarioTests {
 
 	@Test
 	@Order(1)
-	void anInstallationFormsOneClusterWithOneOwnerForEachJobAndOneLeader() {
-		awaitSteadyState("orders:1", 4);
+	void anInstallationFormsOneClusterWithOneOwnerForEachJob() {
+		awaitSteadyState("orders:1", 3);
 		assertThat(seen("lost")).isEmpty();
-		assertThat(running("orders-voter")).extracting(Pod::node).hasSize(3).doesNotHaveDuplicates();
-		for (String work : List.of("billing", "cleanup", "leader")) {
+		assertThat(running("orders")).extracting(Pod::node).hasSize(3).doesNotHaveDuplicates();
+		for (String work : JOBS) {
 			assertThat(seen(work).stream().map(Observation::pod).distinct()).as(work).hasSize(1);
 		}
 	}
 
 	@Test
 	@Order(2)
-	void aRollingUpdateWaitsForADamagedVoterLosesNoCallAndKeepsOwnersAndALeader() throws IOException {
-		List<Pod> nextVoters = List.of(running("orders-voter-0").get(0), running("orders-voter-1").get(0));
-		damageLog(running("orders-voter-2").get(0));
-		upgradeOrders("image=orders:2");
-		await("an updated application whose voter cannot start", () -> running("orders-voter-2").stream()
-			.anyMatch((pod) -> pod.log().contains("it could not start") && isUp(pod, "readiness")));
-		Eventually.await("the update to wait")
-			.during(Duration.ofSeconds(25))
-			.until(() -> nextVoters.stream().allMatch(Pod::isReady) && !running("orders-voter-2").get(0).isReady());
-		this.cluster.kubectl("delete", "pvc/voter-orders-voter-2", "pod/orders-voter-2");
-		awaitSteadyState("orders:2", 4);
+	void aRollingUpdateLosesNoCallAndKeepsTheJobsRunning() {
+		this.cluster.helm("upgrade", "orders", Stream.concat(ORDERS.stream(), Stream.of("image=orders:2")).toList());
+		awaitSteadyState("orders:2", 3);
 		assertThat(seen("lost")).isEmpty();
-		assertWorkPausedLessThan(Duration.ofSeconds(5));
+		assertJobsPausedLessThan(Duration.ofSeconds(5));
 	}
 
 	@Test
 	@Order(3)
-	void aVoterWithoutAMajorityKeepsServingAndALeaderReturnsWithTheOtherVoters() {
+	void scalingDownToOnePodAndUpAgainLosesNoCallAndKeepsTheJobsRunning() {
 		String image = running("orders").get(0).image();
-		scale(0, 1);
-		Pod remaining = running("orders-voter-0").get(0);
-		await("the loss of the majority",
-				() -> running("orders").size() == 1 && this.cluster.get(remaining, "/caught-up").equals("false"));
-		assertThat(List.of("voter", "liveness", "readiness")).filteredOn((group) -> isUp(remaining, group))
-			.containsExactly("liveness", "readiness");
-		scale(1, 3);
-		awaitSteadyState(image, 4);
+		scale(1);
+		awaitSteadyState(image, 1);
+		Pod remaining = running("orders").get(0);
+		assertThat(List.of("liveness", "readiness")).allMatch((group) -> isUp(remaining, group));
+		scale(3);
+		awaitSteadyState(image, 3);
 		assertThat(seen("lost")).isEmpty();
 		assertJobsPausedLessThan(Duration.ofSeconds(5));
 	}
 
 	@Test
 	@Order(4)
-	void afterTheLossOfTheLeadersNodeOtherPodsTakeOverAndTheLostOnesAreReplaced() {
-		List<Observation> leaders = seen("leader", 0);
-		Pod leader = leaders.get(leaders.size() - 1).pod();
-		List<String> lost = this.cluster.kubelet().loseNode(leader.node()).stream().map(Pod::member).toList();
+	void afterTheLossOfAnOwnersNodeOtherPodsTakeOverAndTheLostOnesAreReplaced() {
+		List<Observation> runs = seen("billing", 0);
+		Pod owner = runs.get(runs.size() - 1).pod();
+		List<String> lost = this.cluster.kubelet().loseNode(owner.node()).stream().map(Pod::member).toList();
 		this.lostPods.addAll(lost);
 		await("the detection of " + lost, () -> details("failed", this.start).containsAll(lost));
 		await("the eviction of " + lost,
@@ -159,19 +141,16 @@ class KubernetesScenarioTests {
 					.stream()
 					.filter((pod) -> lost.contains(pod.member()))
 					.allMatch(Pod::isDeleted));
-		// as a cloud provider's controller does; a StatefulSet waits for it
-		this.cluster.kubectl("delete", "node", leader.node());
-		awaitSteadyState(leader.image(), 4);
-		assertWorkPausedLessThan(Duration.ofSeconds(30));
+		// as a cloud provider's controller does
+		this.cluster.kubectl("delete", "node", owner.node());
+		awaitSteadyState(owner.image(), 3);
+		assertJobsPausedLessThan(Duration.ofSeconds(30));
 	}
 
 	@Test
 	@Order(5)
 	void aPodOfAnotherReleaseWithTheSameKeyAtTheAddressOfALostPodStaysOutOfTheCluster() {
-		Pod victim = running("orders").stream()
-			.filter((pod) -> !pod.name().contains("voter"))
-			.findFirst()
-			.orElseThrow();
+		Pod victim = running("orders").get(0);
 		this.lostPods.add(victim.member());
 		victim.lose();
 		this.cluster.network().reuse(victim.address());
@@ -183,7 +162,7 @@ class KubernetesScenarioTests {
 		this.cluster.kubectl("delete", "pod", victim.name(), "--force");
 		await("an attempt to reconnect to the lost pod",
 				() -> other.log().contains("belongs to a cluster of another name"));
-		awaitSteadyState(victim.image(), 4);
+		awaitSteadyState(victim.image(), 3);
 		assertThat(this.cluster.get(other, "/members")).isEqualTo(other.member() + "=ALIVE");
 		assertThat(seen("joined")).filteredOn((each) -> !each.pod().equals(other))
 			.extracting(Observation::detail)
@@ -193,50 +172,15 @@ class KubernetesScenarioTests {
 		long detected = seen("failed").stream().mapToLong(Observation::time).max().orElseThrow();
 		assertThat(seen("catalog", detected).stream().skip(1).map(Observation::detail)).isNotEmpty()
 			.doesNotContain(other.member());
-		assertWorkPausedLessThan(Duration.ofSeconds(30));
-	}
-
-	@Test
-	@Order(6)
-	void afterAChangeOfTheNumberOfVotersTheOtherPodsFollowTheNewGroup() {
-		List<Pod> members = running("orders").stream().filter((pod) -> !pod.name().contains("voter")).toList();
-		String image = members.get(0).image();
-		upgradeOrders("image=" + image, "leadership.voters=0");
-		this.cluster.kubectl("wait", "--for=delete", "pod,pvc", "--timeout=5m", "-l",
-				"app.kubernetes.io/instance=orders,app.kubernetes.io/component=voter");
-		// a member logs the recovery only of an outage that it has warned about
-		await("the other pod to miss the voters", () -> lacksVoters(members.get(0)));
-		upgradeOrders("image=" + image, "leadership.voters=1");
-		awaitSteadyState(image, 2);
-		assertThat(members).allMatch(Pod::isReady);
-		await("the other pod to reach the new group", () -> !lacksVoters(members.get(0)));
-	}
-
-	private static boolean lacksVoters(Pod pod) {
-		String log = pod.log();
-		return log.lastIndexOf("cannot acquire any role") > log.lastIndexOf("A leading voter answers");
-	}
-
-	private void upgradeOrders(String... values) {
-		this.cluster.helm("upgrade", "orders", Stream.concat(ORDERS.stream(), Stream.of(values)).toList());
-	}
-
-	/** Overwrites the header of each segment, which a voter reads when it starts. */
-	private static void damageLog(Pod voter) throws IOException {
-		try (Stream<Path> files = Files.walk(voter.voterDirectory())) {
-			for (Path segment : files.filter((file) -> file.getFileName().toString().startsWith("log_")).toList()) {
-				Files.writeString(segment, "damaged!", StandardOpenOption.WRITE);
-			}
-		}
+		assertJobsPausedLessThan(Duration.ofSeconds(30));
 	}
 
 	private boolean isUp(Pod pod, String healthGroup) {
 		return this.cluster.get(pod, "/actuator/health/" + healthGroup).contains("UP");
 	}
 
-	private void scale(int members, int voters) {
+	private void scale(int members) {
 		this.cluster.kubectl("scale", "deployment/orders", "--replicas=" + members);
-		this.cluster.kubectl("scale", "statefulset/orders-voter", "--replicas=" + voters);
 	}
 
 	/**
@@ -254,12 +198,9 @@ class KubernetesScenarioTests {
 				return names.stream().allMatch((name) -> view.contains(name + "=ALIVE"));
 			});
 		}
-		for (Pod pod : running("orders-voter")) {
-			await(pod + " to catch up", () -> this.cluster.get(pod, "/caught-up").equals("true"));
-		}
 		long now = System.currentTimeMillis();
 		await("an answer from each pod through the Service", () -> details("service", now).containsAll(names));
-		for (String work : List.of("catalog", "billing", "cleanup", "leader")) {
+		for (String work : List.of("catalog", "billing", "cleanup")) {
 			await("ten runs of " + work, () -> seen(work, now).size() >= 10);
 		}
 	}
@@ -268,12 +209,6 @@ class KubernetesScenarioTests {
 		for (String work : JOBS) {
 			assertThat(longestPause(work)).as("longest pause of %s", work).isLessThan(LoadScaledTimeout.of(limit));
 		}
-	}
-
-	private void assertWorkPausedLessThan(Duration limit) {
-		assertJobsPausedLessThan(limit);
-		assertThat(longestPause("leader")).as("longest time without a leader")
-			.isLessThan(LoadScaledTimeout.of(limit.plusSeconds(15)));
 	}
 
 	private Duration longestPause(String work) {

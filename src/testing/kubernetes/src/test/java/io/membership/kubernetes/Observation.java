@@ -11,11 +11,7 @@ record Observation(long time, Pod pod, String kind, String detail) {
 	private static final String PREFIX = "observed ";
 
 	static void print(String kind, String detail) {
-		print(System.currentTimeMillis(), kind, detail);
-	}
-
-	static void print(long time, String kind, String detail) {
-		System.out.println(PREFIX + time + " " + kind + " " + detail);
+		System.out.println(PREFIX + System.currentTimeMillis() + " " + kind + " " + detail);
 	}
 
 	static Stream<Observation> of(Pod pod) {

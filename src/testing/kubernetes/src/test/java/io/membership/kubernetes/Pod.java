@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.testing.JavaCommand;
@@ -38,8 +37,6 @@ final class Pod {
 
 	private final VirtualHost host;
 
-	private final Map<String, String> variables;
-
 	private final TestProcess process;
 
 	private volatile boolean deleted;
@@ -56,8 +53,7 @@ final class Pod {
 		this.folder = folder;
 		this.address = network.nextAddress();
 		this.host = network.add(name(), object.at("/metadata/namespace").asString(), this.address);
-		this.variables = new PodEnvironment(object, this.address, api, folder).variables();
-		this.variables.forEach(this.host::setEnvironmentVariable);
+		new PodEnvironment(object, this.address, api).variables().forEach(this.host::setEnvironmentVariable);
 		// starting JVMs must not starve the control plane
 		List<String> command = new ArrayList<>(List.of("nice", "-n", "5"));
 		command.addAll(JavaCommand.ofApplication());
@@ -74,12 +70,7 @@ final class Pod {
 	 * The name of its member. Each release here is named after its application.
 	 */
 	String member() {
-		return this.variables.getOrDefault("MEMBERSHIP_NODENAME",
-				this.object.at("/metadata/labels").path("app.kubernetes.io/name").asString() + "-" + name() + "-7946");
-	}
-
-	Path voterDirectory() {
-		return Path.of(this.variables.get("MEMBERSHIP_LEADERSHIP_STORAGE"));
+		return this.object.at("/metadata/labels").path("app.kubernetes.io/name").asString() + "-" + name() + "-7946";
 	}
 
 	String node() {

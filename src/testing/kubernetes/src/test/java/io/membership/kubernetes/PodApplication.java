@@ -15,13 +15,9 @@ import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.cluster.Cluster;
 import io.membership.jobs.OnOwner;
-import io.membership.leadership.LeaderElected;
-import io.membership.leadership.Leadership;
-import io.membership.leadership.internal.voter.VoterRunner;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -47,10 +43,7 @@ class PodApplication {
 
 	private final Cluster cluster;
 
-	private final ObjectProvider<VoterRunner> voter;
-
-	PodApplication(Cluster cluster, ObjectProvider<VoterRunner> voter) {
-		this.voter = voter;
+	PodApplication(Cluster cluster) {
 		this.cluster = cluster;
 	}
 
@@ -75,11 +68,6 @@ class PodApplication {
 			.collect(Collectors.joining(" "));
 	}
 
-	@GetMapping("/caught-up")
-	boolean isCaughtUp() {
-		return this.voter.getObject().problem().isEmpty();
-	}
-
 	@EventListener
 	void joined(MemberJoinedEvent event) {
 		Observation.print("joined", event.getMember().name());
@@ -94,12 +82,6 @@ class PodApplication {
 	@ConditionalOnProperty("pod.jobs")
 	static class Jobs {
 
-		private final Leadership leadership;
-
-		Jobs(Leadership leadership) {
-			this.leadership = leadership;
-		}
-
 		@OnOwner("billing")
 		@Scheduled(fixedRate = 500)
 		void bill() {
@@ -110,14 +92,6 @@ class PodApplication {
 		@Scheduled(fixedRate = 500)
 		void clean() {
 			Observation.print("cleanup", "");
-		}
-
-		@LeaderElected("reports")
-		@Scheduled(fixedRate = 500)
-		void report() {
-			// the time must be taken before the lease is checked
-			long time = System.currentTimeMillis();
-			this.leadership.token("reports").ifPresent((token) -> Observation.print(time, "leader", "" + token));
 		}
 
 	}

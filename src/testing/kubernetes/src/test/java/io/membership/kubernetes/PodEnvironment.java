@@ -1,21 +1,14 @@
 package io.membership.kubernetes;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 import tools.jackson.databind.JsonNode;
 
-/**
- * Resolves the environment variables and the volumes of a pod. Nothing is mounted: a
- * volume is a directory, whose path replaces the mount path in the variables.
- */
-record PodEnvironment(JsonNode pod, String address, ApiServer api, Path folder) {
+/** Resolves the environment variables of a pod. */
+record PodEnvironment(JsonNode pod, String address, ApiServer api) {
 
 	Map<String, String> variables() {
 		Map<String, String> variables = new LinkedHashMap<>();
@@ -29,16 +22,6 @@ record PodEnvironment(JsonNode pod, String address, ApiServer api, Path folder) 
 			}
 			variables.put(variable.path("name").asString(), value);
 		}
-		Map<String, String> mounts = new LinkedHashMap<>();
-		for (JsonNode mount : this.pod.at("/spec/containers/0/volumeMounts")) {
-			mounts.put(mount.path("mountPath").asString(), volume(mount.path("name").asString()).toString());
-		}
-		variables.replaceAll((name, value) -> mounts.keySet()
-			.stream()
-			.filter(value::contains)
-			.findFirst()
-			.map((path) -> value.replace(path, mounts.get(path)))
-			.orElse(value));
 		return variables;
 	}
 
@@ -56,38 +39,9 @@ record PodEnvironment(JsonNode pod, String address, ApiServer api, Path folder) 
 				: this.pod.requiredAt("/" + field.replace('.', '/')).asString();
 	}
 
-	/** A claim keeps its directory for later pods; any other volume starts empty. */
-	private Path volume(String name) {
-		JsonNode volume = this.pod.at("/spec/volumes")
-			.valueStream()
-			.filter((each) -> each.path("name").asString().equals(name))
-			.findFirst()
-			.orElseThrow();
-		String claim = volume.at("/persistentVolumeClaim/claimName").asString("");
-		JsonNode owner = claim.isEmpty() ? this.pod : get("persistentvolumeclaims", claim);
-		String key = owner.at("/metadata/uid").asString() + "-" + name;
-		try {
-			Path directory = Files.createDirectories(this.folder.resolve("volumes").resolve(key));
-			if (volume.has("secret")) {
-				for (Map.Entry<String, JsonNode> file : secret(volume.at("/secret/secretName").asString())
-					.properties()) {
-					Files.writeString(directory.resolve(file.getKey()), decode(file.getValue()));
-				}
-			}
-			return directory;
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-	}
-
 	private JsonNode secret(String name) {
-		return get("secrets", name).path("data");
-	}
-
-	private JsonNode get(String resource, String name) {
 		String namespace = this.pod.at("/metadata/namespace").asString();
-		return this.api.get("/api/v1/namespaces/" + namespace + "/" + resource + "/" + name);
+		return this.api.get("/api/v1/namespaces/" + namespace + "/secrets/" + name).path("data");
 	}
 
 	private static String decode(JsonNode value) {

@@ -28,7 +28,6 @@ public final class AllMeters {
 		meters.put("Service discovery", ServiceMeters.DEFINITIONS);
 		meters.put("Jobs", JobMeters.DEFINITIONS);
 		meters.put("Cache eviction", CacheMeters.DEFINITIONS);
-		meters.put("Leadership", LeadershipModule.meters());
 		return meters;
 	}
 

@@ -10,7 +10,6 @@ import java.util.Map;
 import com.jayway.jsonpath.JsonPath;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.core.io.FileSystemResource;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
@@ -30,9 +29,8 @@ final class ConfigurationMetadata {
 	static List<Map<String, Object>> items(String kind) {
 		List<Map<String, Object>> items = new ArrayList<>();
 		try {
-			List<Resource> resources = new ArrayList<>(List.of(new PathMatchingResourcePatternResolver()
-				.getResources("classpath*:META-INF/spring-configuration-metadata.json")));
-			resources.add(new FileSystemResource(LeadershipModule.metadata()));
+			Resource[] resources = new PathMatchingResourcePatternResolver()
+				.getResources("classpath*:META-INF/spring-configuration-metadata.json");
 			for (Resource resource : resources) {
 				String json = resource.getContentAsString(StandardCharsets.UTF_8);
 				if (json.contains("io.membership.") || json.contains("\"membership.")) {

@@ -52,7 +52,6 @@ class DocumentationTests {
 					"Service discovery (membership-discovery)"),
 			Map.entry("membership\\.remote-events\\..*", "Remote events and caching (membership-bus)"),
 			Map.entry("membership\\.quorum\\..*", "Scheduled jobs (membership-jobs)"),
-			Map.entry("membership\\.leadership\\..*", "Leader election (membership-leadership)"),
 			Map.entry("membership\\.(rpc|event-handler|seeds\\.mdns).*", "Serf agent features (membership-agent)"),
 			Map.entry("membership\\.test\\..*", "Testing (membership-spring-boot-starter-test)"),
 			Map.entry("management\\..*", "Actuator"));

@@ -1,7 +1,6 @@
 package io.membership.repository;
 
 import java.io.IOException;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,8 +24,6 @@ import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
-import org.springframework.core.env.StandardEnvironment;
-import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.util.ClassUtils;
 
@@ -48,23 +45,20 @@ class EndpointReferenceTests {
 	@Test
 	void everyFieldOfEveryResponseIsDocumentedAndEveryDocumentedFieldExists() throws IOException {
 		Map<String, Map<String, String>> tables = tables();
-		try (URLClassLoader loader = LeadershipModule.classLoader()) {
-			List<Class<?>> responses = responses(loader);
-			assertThat(tables.keySet())
-				.containsExactlyInAnyOrderElementsOf(responses.stream().map(ClassUtils::getShortName).toList());
-			for (Class<?> response : responses) {
-				Map<String, String> fields = new TreeMap<>();
-				collect("", JsonMapper.shared().constructType(response), fields);
-				String name = ClassUtils.getShortName(response);
-				assertThat(tables.get(name)).as(name).containsExactlyInAnyOrderEntriesOf(fields);
-			}
+		List<Class<?>> responses = responses();
+		assertThat(tables.keySet())
+			.containsExactlyInAnyOrderElementsOf(responses.stream().map(ClassUtils::getShortName).toList());
+		for (Class<?> response : responses) {
+			Map<String, String> fields = new TreeMap<>();
+			collect("", JsonMapper.shared().constructType(response), fields);
+			String name = ClassUtils.getShortName(response);
+			assertThat(tables.get(name)).as(name).containsExactlyInAnyOrderEntriesOf(fields);
 		}
 	}
 
 	private static Map<String, Map<String, String>> tables() throws IOException {
 		Map<String, Map<String, String>> tables = new TreeMap<>();
-		String pages = Files.readString(PAGE) + Files.readString(PAGE.resolveSibling("voters.md"));
-		for (Matcher table = TABLE.matcher(pages); table.find();) {
+		for (Matcher table = TABLE.matcher(Files.readString(PAGE)); table.find();) {
 			Map<String, String> fields = new TreeMap<>();
 			ROW.matcher(table.group(2)).results().forEach((row) -> fields.put(row.group(1), row.group(2)));
 			tables.put(table.group(1), fields);
@@ -76,11 +70,11 @@ class EndpointReferenceTests {
 	 * Finds the response records, and the sections that contributors register for native
 	 * images.
 	 */
-	private static List<Class<?>> responses(ClassLoader loader) {
-		List<Class<?>> responses = new ArrayList<>(implementations(OperationResponseBody.class, loader));
+	private static List<Class<?>> responses() {
+		List<Class<?>> responses = new ArrayList<>(implementations(OperationResponseBody.class));
 		responses.removeIf((type) -> !type.isRecord());
 		responses.add(Diagnosis.class);
-		for (Class<?> contributor : implementations(ClusterEndpointContributor.class, loader)) {
+		for (Class<?> contributor : implementations(ClusterEndpointContributor.class)) {
 			RegisterReflectionForBinding sections = contributor.getAnnotation(RegisterReflectionForBinding.class);
 			assertThat(sections).as("the section types of %s", contributor).isNotNull();
 			responses.addAll(List.of(sections.value()));
@@ -88,15 +82,13 @@ class EndpointReferenceTests {
 		return responses;
 	}
 
-	private static List<Class<?>> implementations(Class<?> type, ClassLoader loader) {
-		ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false,
-				new StandardEnvironment());
-		scanner.setResourceLoader(new DefaultResourceLoader(loader));
+	private static List<Class<?>> implementations(Class<?> type) {
+		ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
 		scanner.addIncludeFilter(new AssignableTypeFilter(type));
 		return scanner.findCandidateComponents("io.membership")
 			.stream()
 			.map(BeanDefinition::getBeanClassName)
-			.<Class<?>>map((name) -> ClassUtils.resolveClassName(name, loader))
+			.<Class<?>>map((name) -> ClassUtils.resolveClassName(name, null))
 			.toList();
 	}
 

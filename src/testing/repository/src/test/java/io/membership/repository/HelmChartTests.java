@@ -1,11 +1,9 @@
 package io.membership.repository;
 
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -15,8 +13,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-
-import javax.net.ssl.X509TrustManager;
 
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.testing.Eventually;
@@ -36,10 +32,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
-import org.springframework.boot.ssl.SslBundle;
-import org.springframework.boot.ssl.pem.PemContent;
-import org.springframework.boot.ssl.pem.PemSslStoreBundle;
-import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -70,7 +62,7 @@ class HelmChartTests {
 	@BeforeAll
 	static void start(@TempDir Path directory) {
 		kubernetes = new KubernetesControlPlane(directory);
-		kubernetes.startControllerManager("--controllers=serviceaccount,deployment,replicaset,statefulset");
+		kubernetes.startControllerManager("--controllers=serviceaccount,deployment,replicaset");
 	}
 
 	@AfterAll
@@ -103,7 +95,7 @@ class HelmChartTests {
 		assertThat(get("deployment/orders").at("/spec/strategy/rollingUpdate/maxUnavailable")).hasToString("0");
 		assertThat(pod.at("/spec/topologySpreadConstraints").findValuesAsString("topologyKey"))
 			.containsExactly("kubernetes.io/hostname", "topology.kubernetes.io/zone");
-		assertThat(selected("pdb/orders-member", "/spec/selector/matchLabels")).isEqualTo(names(pods));
+		assertThat(selected("pdb/orders", "/spec/selector/matchLabels")).isEqualTo(names(pods));
 	}
 
 	@Test
@@ -204,13 +196,12 @@ class HelmChartTests {
 			""")
 	void probesAndThePodMonitorFollowThePathOfTheActuator(String values, String base) {
 		String manifests = kubernetes.helm("template", "orders", CHART, "--set",
-				"image=orders:1,leadership.enabled=true,podMonitor.enabled=true,networkPolicy.enabled=false," + values);
+				"image=orders:1,podMonitor.enabled=true,networkPolicy.enabled=false," + values);
 		List<String> paths = new ArrayList<>();
 		new Yaml().loadAll(manifests)
 			.forEach((it) -> paths.addAll(JsonMapper.shared().valueToTree(it).findValuesAsString("path")));
 
-		assertThat(paths).containsOnly(base + "/health/liveness", base + "/health/readiness", base + "/health/voter",
-				base + "/prometheus");
+		assertThat(paths).containsOnly(base + "/health/liveness", base + "/health/readiness", base + "/prometheus");
 	}
 
 	@Test
@@ -237,20 +228,17 @@ class HelmChartTests {
 	}
 
 	@Test
-	void probeSettingsOverrideTheDefaultsButAnUpdateStillWaitsForAVoter() {
-		install("orders", "leadership.enabled=true", "livenessProbe.httpGet.path=/livez",
-				"livenessProbe.httpGet.scheme=HTTPS", "readinessProbe.tcpSocket.port=http",
-				"startupProbe.failureThreshold=300", "startupProbe.timeoutSeconds=4");
+	void probeSettingsOverrideTheDefaults() {
+		install("orders", "livenessProbe.httpGet.path=/livez", "livenessProbe.httpGet.scheme=HTTPS",
+				"readinessProbe.tcpSocket.port=http", "startupProbe.failureThreshold=300",
+				"startupProbe.timeoutSeconds=4");
 		JsonNode member = container(get("deployment/orders").at("/spec/template"));
-		JsonNode voter = container(get("statefulset/orders-voter").at("/spec/template")).path("startupProbe");
 
 		assertThat(member.findValuesAsString("path")).containsExactly("/livez", "/livez");
 		assertThat(member.at("/readinessProbe/tcpSocket/port").asString()).isEqualTo("http");
 		assertThat(member.at("/startupProbe/failureThreshold").asInt()).isEqualTo(300);
-		assertThat(voter.at("/httpGet/path").asString()).isEqualTo("/actuator/health/voter");
-		assertThat(voter.at("/httpGet/scheme").asString()).isEqualTo("HTTPS");
-		assertThat(voter.path("timeoutSeconds").asInt()).isEqualTo(4);
-		assertThat(voter.path("failureThreshold").asInt()).isEqualTo(1_000_000_000);
+		assertThat(member.at("/startupProbe/httpGet/scheme").asString()).isEqualTo("HTTPS");
+		assertThat(member.at("/startupProbe/timeoutSeconds").asInt()).isEqualTo(4);
 	}
 
 	@Test
@@ -283,15 +271,15 @@ class HelmChartTests {
 
 	@ParameterizedTest
 	@CsvSource({ "port=9090, 9090", "env.MANAGEMENT_SERVER_PORT=9092, 9092" })
-	void thePodMonitorSelectsMembersAndVotersAtTheActuatorPort(String setting, int actuatorPort) {
-		String values = "replicas=1,leadership.enabled=true,leadership.voters=1," + PROMETHEUS + "," + setting;
+	void thePodMonitorSelectsThePodsAtTheActuatorPort(String setting, int actuatorPort) {
+		String values = "replicas=1," + PROMETHEUS + "," + setting;
 		install("orders", values);
 		JsonNode monitor = JsonMapper.shared()
 			.valueToTree(new Yaml()
 				.load(kubernetes.helm("template", "orders", CHART, "--show-only", "templates/podmonitor.yaml", "--set",
 						"image=orders:1,podMonitor.enabled=true,podMonitor.labels.release=metrics," + values)));
 		assertThat(monitor.at("/metadata/labels/release").asString()).isEqualTo("metrics");
-		assertThat(pods("orders", 2)).allSatisfy((pod) -> {
+		assertThat(pods("orders", 1)).allSatisfy((pod) -> {
 			assertThat(monitor.at("/spec/selector/matchLabels").properties()).isNotEmpty()
 				.isSubsetOf(pod.at("/metadata/labels").properties());
 			assertThat(port(pod, monitor.at("/spec/podMetricsEndpoints/0/port").asString())).isEqualTo(actuatorPort);
@@ -304,7 +292,6 @@ class HelmChartTests {
 			encryption.secret=own | secret
 			resources.limit.cpu=1 | limit
 			port=70000 | port
-			leadership.voters=2 | voters
 			cluster=My_Shop | cluster
 			env.KEY.secretRef.name=own | secretRef
 			env.SERVER_PORT=0 | env.SERVER_PORT
@@ -322,52 +309,18 @@ class HelmChartTests {
 	}
 
 	@Test
-	void votersHaveStableNamesVolumesAPortAndCertificates() throws Exception {
-		install("orders", "replicas=1", "leadership.enabled=true");
-		List<JsonNode> pods = pods("orders", 4);
-		List<JsonNode> voters = pods.stream()
-			.filter((pod) -> binder(pod).bind("membership.leadership.voters", String[].class).isBound())
-			.toList();
-		JsonNode voter = voters.get(0);
-		Binder binder = binder(voter);
-		String bundle = "spring.ssl.bundle.pem." + binder.bind("membership.leadership.ssl.bundle", String.class).get();
-		String certificate = mounted(voter, binder.bind(bundle + ".keystore.certificate", String.class).get());
-		String key = mounted(voter, binder.bind(bundle + ".keystore.private-key", String.class).get());
-		String authority = mounted(voter, binder.bind(bundle + ".truststore.certificate", String.class).get());
-		X509TrustManager trust = (X509TrustManager) SslBundle
-			.of(new PemSslStoreBundle(PemSslStoreDetails.forCertificate(certificate).withPrivateKey(key),
-					PemSslStoreDetails.forCertificate(authority)))
-			.getManagers()
-			.getTrustManagers()[0];
-		X509Certificate[] chain = PemContent.of(certificate).getCertificates().toArray(X509Certificate[]::new);
-
-		trust.checkClientTrusted(chain, "EC");
-		trust.checkServerTrusted(chain, "ECDHE_ECDSA");
-		assertThat(PemContent.of(key).getPrivateKey().getAlgorithm()).isEqualTo("EC");
-		assertThat(names(voters)).containsExactly("orders-voter-0", "orders-voter-1", "orders-voter-2")
-			.isEqualTo(selected("pdb/orders-voter", "/spec/selector/matchLabels"));
-		assertThat(voters).map((pod) -> properties(pod).nodeName())
-			.containsExactly(binder.bind("membership.leadership.voters", String[].class).get());
-		assertThat(volume(voter, binder.bind("membership.leadership.storage", String.class).get())
-			.at("/persistentVolumeClaim/claimName")
-			.asString()).isEqualTo("voter-orders-voter-0");
-		assertThat(get("networkpolicy/orders").at("/spec/ingress/0").findValues("port")).map(JsonNode::asInt)
-			.contains(binder.bind("membership.leadership.port", Integer.class).get());
-	}
-
-	@Test
-	void keysAndCertificatesSurviveUpgradeRollbackAndReinstallation() {
-		install("orders", "replicas=1", "leadership.enabled=true", "leadership.voters=1");
-		pods("orders", 2);
+	void theKeySurvivesUpgradeRollbackAndReinstallation() {
+		install("orders", "replicas=1");
+		pods("orders", 1);
 		List<JsonNode> secrets = secrets();
 
 		helm("upgrade", "orders", CHART, "--reuse-values", "--set", "image=orders:2");
 		await("a pod of the new version", () -> get("pods").findValuesAsString("image").contains("orders:2"));
-		assertThat(secrets()).hasSize(2).isEqualTo(secrets);
+		assertThat(secrets()).hasSize(1).isEqualTo(secrets);
 		helm("rollback", "orders");
 		assertThat(secrets()).isEqualTo(secrets);
 		helm("uninstall", "orders");
-		install("orders", "leadership.enabled=true");
+		install("orders");
 		assertThat(secrets()).isEqualTo(secrets);
 	}
 
@@ -459,26 +412,11 @@ class HelmChartTests {
 			JsonNode source = variable.at("/valueFrom/secretKeyRef");
 			String value = source.isMissingNode() ? variable.path("value").asString("")
 					: secret(source.path("name").asString(), source.path("key").asString());
-			if (variable.at("/valueFrom/fieldRef/fieldPath").asString("").equals("metadata.name")) {
-				value = pod.at("/metadata/name").asString();
-			}
 			assertThat(variables.put(variable.path("name").asString(), value)).as("a duplicate of %s", variable)
 				.isNull();
 		}
 		return new Binder(ConfigurationPropertySources.from(new SystemEnvironmentPropertySource(
 				StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, variables)));
-	}
-
-	/** Returns the content of a file that a pod mounts from a Secret. */
-	private String mounted(JsonNode pod, String location) {
-		Path file = Path.of(URI.create(location));
-		return secret(volume(pod, file.getParent().toString()).at("/secret/secretName").asString(),
-				file.getFileName().toString());
-	}
-
-	private static JsonNode volume(JsonNode pod, String mountPath) {
-		JsonNode mount = find(container(pod).path("volumeMounts"), "mountPath", mountPath);
-		return find(pod.at("/spec/volumes"), "name", mount.path("name").asString());
 	}
 
 	private static int port(JsonNode pod, String name) {

@@ -49,7 +49,6 @@ class ModuleArchitectureTests {
 
 	private static JavaClasses classes;
 
-	/** Reads the build output, because not every module is on the class path. */
 	@BeforeAll
 	static void importAllModules() throws IOException {
 		List<Path> folders = PublishedModulesTests.modules()
@@ -106,7 +105,7 @@ class ModuleArchitectureTests {
 		methods().that()
 			.areAnnotatedWith(Bean.class)
 			.and()
-			.haveNameNotMatching("cluster(Leadership)?HealthIndicator")
+			.doNotHaveName("clusterHealthIndicator")
 			.should()
 			.haveNameStartingWith("membership")
 			.check(classes);

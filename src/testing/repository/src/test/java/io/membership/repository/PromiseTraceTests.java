@@ -42,8 +42,7 @@ class PromiseTraceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "internals/guarantee-tests.md", "internals/security-tests.md",
-			"reference/voters.md#Guarantees" })
+	@ValueSource(strings = { "internals/guarantee-tests.md", "internals/security-tests.md" })
 	void everyRowNamesTestsThatExistAndAreNotSlow(String document) {
 		List<Path> sources = findJavaFiles(ROOT.toFile()).toList();
 		assertThat(rowsOf(document)).isNotEmpty().allSatisfy((row) -> {
@@ -91,11 +90,8 @@ class PromiseTraceTests {
 		return text.replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1");
 	}
 
-	/** Reads a document, or only the section whose title follows a {@code #}. */
 	private static String readDocument(String name) {
-		String[] parts = name.split("#", 2);
-		String text = contentOf(ROOT.resolve("src/docs").resolve(parts[0]).toFile(), StandardCharsets.UTF_8);
-		return (parts.length == 1) ? text : text.substring(text.indexOf("## " + parts[1])).split("\n## ", 2)[0];
+		return contentOf(ROOT.resolve("src/docs").resolve(name).toFile(), StandardCharsets.UTF_8);
 	}
 
 }

@@ -33,8 +33,8 @@ class PublishedModulesTests {
 				.forEach((name) -> names.add(name.group(1)));
 		}
 		assertThat(names).hasSameSizeAs(modules())
-			.containsExactly("core", "spring", "agent", "bus", "channel", "console", "discovery", "jobs", "leadership",
-					"simulation", "test");
+			.containsExactly("core", "spring", "agent", "bus", "channel", "console", "discovery", "jobs", "simulation",
+					"test");
 	}
 
 	@Test

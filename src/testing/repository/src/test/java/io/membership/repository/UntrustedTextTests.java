@@ -28,7 +28,7 @@ class UntrustedTextTests {
 				+ "|QueryAnswer|SerfEvent\\..*|MemberDetails|DispatchedQuery|UserEvent|QueryEvent"
 				+ "|NameConflictEvent|Peer|Delivery|ChannelMessage(?:\\..*)?|TopicPacket\\..*|ReceivedRemoteEvent"
 				+ "|RemoteEventsLostEvent|CacheEviction|CatalogInstance|CatalogService|OwnerRecord|OwnerUpdate"
-				+ "|Invocation|DnsMessage(?:\\..*)?|VoterTag|GossipedVoters\\..*|ConsensusVoter\\.Status|Session|Lock))");
+				+ "|Invocation|DnsMessage(?:\\..*)?))");
 
 	@ParameterizedTest
 	@MethodSource("io.membership.repository.PublishedModulesTests#modules")

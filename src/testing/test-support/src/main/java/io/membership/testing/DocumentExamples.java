@@ -18,8 +18,8 @@ import javax.tools.ToolProvider;
 
 /**
  * The Java examples in the README and the user guide. Each is a complete source file, so
- * that a reader can paste it. The tests in {@code testing.md} and the examples of
- * {@code leader-election.md} are left to the modules that these pages describe.
+ * that a reader can paste it. The tests in {@code testing.md} are left to the modules
+ * that the page describes.
  */
 public final class DocumentExamples {
 
@@ -74,8 +74,7 @@ public final class DocumentExamples {
 		Path root = findRepositoryRoot();
 		try (Stream<Path> files = Files.walk(root.resolve("src/docs"))) {
 			return Stream.concat(Stream.of(root.resolve("README.md")), files)
-				.filter((file) -> file.toString().endsWith(".md") && !file.endsWith("leader-election.md")
-						&& !file.startsWith(root.resolve("src/docs/site")))
+				.filter((file) -> file.toString().endsWith(".md") && !file.startsWith(root.resolve("src/docs/site")))
 				.sorted()
 				.toList();
 		}

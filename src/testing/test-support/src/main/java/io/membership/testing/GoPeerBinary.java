@@ -11,12 +11,13 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The executable of the Go peer. It is compiled when a test first asks for it, into the
@@ -32,7 +33,7 @@ final class GoPeerBinary {
 
 	private static final Path MODULE_FOLDER = Path.of(System.getProperty("basedir", "")).toAbsolutePath();
 
-	private static final Map<Path, Path> executables = new HashMap<>();
+	private static @Nullable Path executable;
 
 	private GoPeerBinary() {
 	}
@@ -71,24 +72,16 @@ final class GoPeerBinary {
 	 * Compiles the peer if need be.
 	 * @return the executable
 	 */
-	static Path path() {
-		return compile("src/testing/interop/go-memberlist");
-	}
-
-	/**
-	 * Compiles any Go program of this repository if necessary.
-	 * @param sourceFolder its folder, relative to the root of the repository
-	 * @return the executable
-	 */
-	static synchronized Path compile(String sourceFolder) {
-		return executables.computeIfAbsent(findSources(sourceFolder), (sources) -> {
+	static synchronized Path path() {
+		if (executable == null) {
 			try {
-				return build(sources);
+				executable = build(findSources("src/testing/interop/go-memberlist"));
 			}
 			catch (IOException ex) {
 				throw new UncheckedIOException(ex);
 			}
-		});
+		}
+		return executable;
 	}
 
 	private static Path build(Path sources) throws IOException {

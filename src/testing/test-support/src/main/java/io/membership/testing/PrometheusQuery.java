@@ -23,9 +23,6 @@ public record PrometheusQuery(String origin, String expression) {
 	/** The folder of the dashboard and the alert rules. */
 	public static final Path GRAFANA_FOLDER = findGrafanaFolder();
 
-	/** Meters of the artifact {@code membership-leadership} begin with this. */
-	private static final String LEADERSHIP_METER_PREFIX = "membership_leadership_";
-
 	private static Path findGrafanaFolder() {
 		for (Path root = Path.of("").toAbsolutePath(); root != null; root = root.getParent()) {
 			Path found = root.resolve("src/deploy/grafana");
@@ -128,15 +125,6 @@ public record PrometheusQuery(String origin, String expression) {
 	public PrometheusQuery withBoolComparisons() {
 		return new PrometheusQuery(this.origin,
 				this.expression.replaceAll("\\s(==|!=|<=|>=|<|>) ", " $1 bool ").replaceAll("\\bunless\\b", "and"));
-	}
-
-	/**
-	 * Returns whether only an application with {@code membership-leadership} has the
-	 * data. Its own tests evaluate these.
-	 * @return whether this is about leaders and locks
-	 */
-	public boolean usesLeadershipMeters() {
-		return this.expression.contains(LEADERSHIP_METER_PREFIX);
 	}
 
 	@Override

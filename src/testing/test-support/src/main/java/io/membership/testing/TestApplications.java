@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -175,12 +174,7 @@ public final class TestApplications implements BeforeAllCallback, AfterEachCallb
 
 	/** Returns the property that makes the given application the seed. */
 	public static String joining(ApplicationContext seed) {
-		return joiningAll(List.of(seed));
-	}
-
-	/** Returns the property that makes the given applications the seeds. */
-	public static String joiningAll(List<? extends ApplicationContext> seeds) {
-		return "membership.join=" + seeds.stream().map(TestApplications::address).collect(Collectors.joining(","));
+		return "membership.join=" + address(seed);
 	}
 
 	/** Returns the port of an application's web server. */

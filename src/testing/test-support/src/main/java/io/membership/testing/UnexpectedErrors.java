@@ -47,9 +47,6 @@ public final class UnexpectedErrors implements AfterEachCallback, AfterAllCallba
 			.flatMap((annotation) -> Stream.of(annotation.value()))
 			.toList();
 		synchronized (loggedErrors) {
-			// for a line that a cached context can log during any test of a module
-			context.getConfigurationParameter("membership.expected-error")
-				.ifPresent((text) -> loggedErrors.removeIf((line) -> line.contains(text)));
 			List<String> unexpected = loggedErrors.stream()
 				.filter((line) -> expected.stream().noneMatch(line::contains))
 				.toList();

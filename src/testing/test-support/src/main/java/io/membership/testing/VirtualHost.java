@@ -4,11 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-
-import org.jspecify.annotations.Nullable;
 
 /** A host of a {@link VirtualNetwork}. */
 public final class VirtualHost {
@@ -29,8 +26,6 @@ public final class VirtualHost {
 	private final List<String> environmentVariables = new ArrayList<>();
 
 	private final List<TestProcess> processes = new ArrayList<>();
-
-	private @Nullable TestProcess delayProcess;
 
 	VirtualHost(VirtualNetwork network, String name, String namespace) {
 		this.network = network;
@@ -78,29 +73,6 @@ public final class VirtualHost {
 		}
 		ip("link", "set", interfaceName, "up");
 		return this;
-	}
-
-	/**
-	 * Delays the IPv4 packets that this host sends to a subnet. Requires Go. Changing the
-	 * delay drops the packets in transit.
-	 * @param subnet the destinations, such as {@code 10.0.0.0/24}
-	 * @param delay the one-way delay
-	 */
-	public void delayPacketsTo(String subnet, Duration delay) {
-		Path program = GoPeerBinary.compile("src/benchmarks/delay");
-		if (this.delayProcess != null) {
-			this.delayProcess.kill();
-		}
-		else {
-			// local packets take a detour through the device, and are then forwarded
-			ip("tuntap", "add", "wan", "mode", "tun").ip("link", "set", "wan", "up");
-			run("sh", "-ec", "cd /proc/sys/net/ipv4/conf; echo 0 | tee */rp_filter; "
-					+ "echo 1 | tee wan/forwarding wan/accept_local");
-			ip("rule", "add", "iif", "lo", "table", "1");
-		}
-		this.delayProcess = start(GoPeerBinary.workFolder().resolve("delay.log"),
-				List.of(program.toString(), "wan", 2 * delay.toMillis() + "ms", "forward"));
-		ip("route", "replace", subnet, "dev", "wan", "table", "1");
 	}
 
 	/**

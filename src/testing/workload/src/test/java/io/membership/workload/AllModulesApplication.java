@@ -26,9 +26,6 @@ import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.discovery.OnServiceChange;
 import io.membership.jobs.OnOwner;
-import io.membership.leadership.LeaderElected;
-import io.membership.leadership.Leadership;
-import io.membership.leadership.LeadershipGrantedEvent;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
@@ -143,7 +140,6 @@ public class AllModulesApplication {
 				}
 				case "register" -> register(id);
 				case "readiness" -> AvailabilityChangeEvent.publish(this.context, ReadinessState.valueOf(id));
-				case "stand" -> this.context.getBean(Leadership.class).stand(id);
 				case "script" -> this.journal.write("script",
 						this.cluster.ask(this.partner, "script").payload(id).answer(String.class).strip());
 				case "start-thread" -> new Thread().start();
@@ -246,21 +242,10 @@ public class AllModulesApplication {
 			service.instances().forEach((each) -> this.journal.write("health", each.member(), each.health().name()));
 		}
 
-		@EventListener
-		void onGranted(LeadershipGrantedEvent event) {
-			this.journal.write("granted", event.getRole());
-		}
-
 		@OnOwner("${membership.node-name}-job")
 		@Scheduled(fixedDelay = 200)
 		void runAsOwner() {
 			this.journal.write("ran as owner");
-		}
-
-		@LeaderElected("${membership.node-name}-role")
-		@Scheduled(fixedDelay = 200)
-		void runAsLeader() {
-			this.journal.write("ran as leader");
 		}
 
 	}

@@ -42,17 +42,18 @@ class ModuleLifecycleTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.join=127.0.0.1:" + this.seedPort, "membership.remote-events.enabled=true",
-				"membership.leadership.voters=seed");
+		.withProperties("membership.join=127.0.0.1:" + this.seedPort, "membership.remote-events.enabled=true");
 
 	@Test
 	void everyKindOfListenerGetsWhatIsSentWhileTheStartupWaitsForMembers() {
-		ConfigurableApplicationContext seed = start("seed", "membership.bind-port=" + this.seedPort);
+		ConfigurableApplicationContext seed = this.applications.startAlone("seed",
+				"membership.bind-port=" + this.seedPort);
 		ClusterTemplate cluster = seed.getBean(ClusterTemplate.class);
 		Path joins = this.folder.resolve("joins");
 		CompletableFuture<ConfigurableApplicationContext> starting = CompletableFuture
-			.supplyAsync(() -> start("newcomer", "membership.wait-for-join=2m", "membership.start.min-members=3",
-					"membership.event-handler.shell=true", "membership.event-handlers=member-join=cat >> " + joins));
+			.supplyAsync(() -> this.applications.startAlone("newcomer", "membership.wait-for-join=2m",
+					"membership.start.min-members=3", "membership.event-handler.shell=true",
+					"membership.event-handlers=member-join=cat >> " + joins));
 		eventually(() -> assertThat(received(seed)).contains("MemberJoinedEvent newcomer"));
 		send(seed, "early");
 		CompletableFuture<String> answer = cluster.ask("newcomer", "echo")
@@ -60,7 +61,7 @@ class ModuleLifecycleTests {
 			.timeout(Eventually.TIMEOUT)
 			.answerAsync(String.class);
 		assertThat(starting).isNotDone();
-		start("third");
+		this.applications.startAlone("third");
 		assertThatEverythingArrives(starting.join(), "early");
 		assertThat(answer.join()).isEqualTo("early");
 		assertThat(received(starting.join())).contains("MemberJoinedEvent seed");
@@ -69,8 +70,10 @@ class ModuleLifecycleTests {
 
 	@Test
 	void aPausedContextStaysAMemberAndAStoppedOneCanStartAgain() {
-		ConfigurableApplicationContext seed = start("seed", "membership.bind-port=" + this.seedPort);
-		ConfigurableApplicationContext other = start("other", "membership.event-handlers=query:script=cat");
+		ConfigurableApplicationContext seed = this.applications.startAlone("seed",
+				"membership.bind-port=" + this.seedPort);
+		ConfigurableApplicationContext other = this.applications.startAlone("other",
+				"membership.event-handlers=query:script=cat");
 		eventually(() -> assertThat(received(seed)).contains("MemberJoinedEvent other"));
 		other.pause();
 		send(seed, "paused");
@@ -107,13 +110,6 @@ class ModuleLifecycleTests {
 
 	private static List<String> received(ConfigurableApplicationContext context) {
 		return context.getBean(Application.class).received;
-	}
-
-	private ConfigurableApplicationContext start(String name, String... properties) {
-		return this.applications
-			.withProperties("membership.leadership.port=" + Ports.reserve(),
-					"membership.leadership.storage=" + this.folder.resolve(name))
-			.startAlone(name, properties);
 	}
 
 	@RemoteEvent

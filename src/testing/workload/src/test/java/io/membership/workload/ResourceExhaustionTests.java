@@ -64,7 +64,6 @@ class ResourceExhaustionTests {
 			new Feature("large calls", "ask-large", "completed ask-large", false),
 			new Feature("queries", "query", "completed query", false),
 			new Feature("calls of an event handler script", "script", "script", false),
-			new Feature("candidacy for a new role", "stand", "granted", false),
 			new Feature("user events", "publish", "burst", true), new Feature("tags", "tag", "tagged", true),
 			new Feature("remote events", "announce", "announced", true),
 			new Feature("cache evictions", "evict", "evicted", true),
@@ -159,10 +158,9 @@ class ResourceExhaustionTests {
 		this.victim = new Instance("victim", journalOf("victim"), this.process::submit);
 		this.process.launch();
 		this.peer = startMember("peer", this.seedPort);
-		startMember("voter", 0);
+		startMember("bystander", 0);
 		this.process.awaitReady();
 		this.victim.awaitEntry("ran as owner");
-		this.victim.awaitEntry("ran as leader");
 		this.peer.awaitEntry("health victim PASSING");
 		this.process.actuator().get("health/liveness");
 	}
@@ -171,8 +169,6 @@ class ResourceExhaustionTests {
 		Map<String, Object> properties = properties(name, "victim");
 		properties.putAll(Map.of("membership.bind-address", "127.0.0.1", "membership.bind-port", port, "server.address",
 				"127.0.0.1", "server.port", Ports.reserve(), "spring.main.banner-mode", "off"));
-		// the last voter would wait for a majority to release its roles
-		properties.put("spring.lifecycle.timeout-per-shutdown-phase", "500ms");
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(AllModulesApplication.class)
 			.properties(properties)
 			.run();
@@ -192,16 +188,12 @@ class ResourceExhaustionTests {
 		properties.put("membership.remote-events.enabled", true);
 		properties.put("membership.remote-events.caches", "stock");
 		properties.put("membership.event-handlers", "query:script=cat");
-		properties.put("membership.leadership.voters", "victim,peer,voter");
-		properties.put("membership.leadership.port", Ports.reserve());
-		properties.put("membership.leadership.storage", this.temporary.resolve(name).toString());
 		if (this.tls) {
 			String bundle = "spring.ssl.bundle.pem.members.";
 			properties.put(bundle + "keystore.certificate", "file:" + this.temporary.resolve("cert.pem"));
 			properties.put(bundle + "keystore.private-key", "file:" + this.temporary.resolve("key.pem"));
 			properties.put(bundle + "truststore.certificate", "file:" + this.temporary.resolve("ca.pem"));
 			properties.put("membership.ssl.bundle", "members");
-			properties.put("membership.leadership.ssl.bundle", "members");
 		}
 		return properties;
 	}
@@ -245,13 +237,7 @@ class ResourceExhaustionTests {
 	private void assertThatEveryFeatureWorks() throws InterruptedException {
 		verify(RECOVERY, recoveryChecks());
 		this.threads.execute(this.contexts.get("newcomer")::close);
-		// from now on, a majority needs the victim's vote
-		this.contexts.get("voter").close();
-		verify(STEP_TIMEOUT, Map.of("member event for a leave", () -> this.victim.awaitEntry("member newcomer LEFT"),
-				"voting", () -> {
-					this.peer.submit("stand with-two-voters");
-					this.peer.awaitEntry("granted with-two-voters");
-				}));
+		verify(STEP_TIMEOUT, Map.of("member event for a leave", () -> this.victim.awaitEntry("member newcomer LEFT")));
 		verify(STEP_TIMEOUT, Map.of("graceful shutdown", this::checkShutdown));
 		assertThat(this.broken).withFailMessage(this::describeBrokenFeatures).isEmpty();
 	}
@@ -294,7 +280,6 @@ class ResourceExhaustionTests {
 			});
 		}
 		checks.put("@OnOwner job" + suffix, () -> sender.awaitNextEntry("ran as owner"));
-		checks.put("@LeaderElected job" + suffix, () -> sender.awaitNextEntry("ran as leader"));
 		checks.put("health changes" + suffix, () -> {
 			String health = "health " + sender.name();
 			sender.submit("readiness REFUSING_TRAFFIC");
@@ -305,7 +290,7 @@ class ResourceExhaustionTests {
 	}
 
 	private void checkHistory() {
-		this.contexts.get("voter").getBean(ClusterTemplate.class).publish("note", "after-shortage");
+		this.contexts.get("bystander").getBean(ClusterTemplate.class).publish("note", "after-shortage");
 		assertThat(this.process.actuator().send("GET", "clusterconsole/events", null).body())
 			.withFailMessage("The event is missing")
 			.contains("after-shortage");

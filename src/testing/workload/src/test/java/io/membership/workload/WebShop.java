@@ -7,7 +7,6 @@ import java.util.UUID;
 import io.membership.bus.RemoteEvent;
 import io.membership.catalog.CatalogService;
 import io.membership.discovery.OnServiceChange;
-import io.membership.leadership.LeaderElected;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.event.MemberJoinedEvent;
 
@@ -192,12 +191,6 @@ class WebShop {
 			else if (!event.sender().equals(this.name)) {
 				print("PROBLEM an event was sent despite a rollback");
 			}
-		}
-
-		@LeaderElected("reports")
-		@Scheduled(fixedDelay = 500)
-		void report() {
-			print("RAN report", newId());
 		}
 
 		private String newId() {

@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.membership.testing.ApplicationProcess;
-import io.membership.testing.Ports;
 import io.membership.testing.TestProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -41,8 +40,7 @@ class WorkloadTests {
 	/**
 	 * Only the web shop uses these modules, which may not work with the previous core.
 	 */
-	private static final Pattern UNUSED_MODULE = Pattern
-		.compile("(modules.|membership-)(agent|console|discovery|leadership)\\b");
+	private static final Pattern UNUSED_MODULE = Pattern.compile("(modules.|membership-)(agent|console|discovery)\\b");
 
 	private static final Pattern ERROR_LINE = Pattern.compile("^\\S+\\s+ERROR ");
 
@@ -61,7 +59,7 @@ class WorkloadTests {
 	@TempDir
 	private Path database;
 
-	/** The excluded instance, which is also the voter. */
+	/** The excluded instance. */
 	private ApplicationProcess production;
 
 	WorkloadTests() throws IOException {
@@ -190,15 +188,12 @@ class WorkloadTests {
 		properties.put("management.endpoint.clusterconsole.access", "read-only");
 		properties.put("membership.rpc.enabled", true);
 		properties.put("membership.rpc.address", "127.0.0.1:0");
-		properties.put("membership.leadership.voters", "production");
 		properties.put("membership.services.registration.metadata.env",
 				(this.production != null) ? "staging" : "production");
 		// the JVMs share few cores, so a caller can take long between choosing and
 		// connecting
 		properties.put("membership.services.registration.deregister-delay", "2s");
 		if (this.production == null) {
-			properties.put("membership.leadership.port", Ports.reserve());
-			properties.put("membership.leadership.storage", this.database.resolve("voter"));
 			return;
 		}
 		properties.putIfAbsent("membership.join", this.production.address());
@@ -222,14 +217,12 @@ class WorkloadTests {
 
 	/** Waits for a run of the job, and for each kind of message between each pair. */
 	private void awaitWork() {
-		Map<String, Long> runsBefore = ((this.production != null) ? Stream.of("RAN job", "RAN report")
-				: Stream.of("RAN job"))
-			.collect(Collectors.toMap((job) -> job, (job) -> lines(job).count()));
+		long runsBefore = lines("RAN job").count();
 		// each check reads megabytes of logs, with processor time that the members need
 		await("work on all members").pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
 			if (problems().findAny().isEmpty()) {
 				assertThat(this.running.stream().flatMap(this::missingMessages)).as("missing messages").isEmpty();
-				runsBefore.forEach((job, runs) -> assertThat(lines(job).count()).as(job).isGreaterThan(runs));
+				assertThat(lines("RAN job").count()).as("runs of the job").isGreaterThan(runsBefore);
 			}
 		});
 

@@ -71,9 +71,8 @@ class AlertRuleTests {
 			.map((match) -> match.group(1))
 			.toList();
 		assertThat(advice).hasSameSizeAs(PrometheusQuery.ofAlertRules());
-		String pages = Files.readString(Path.of("../../docs/reference/observability.md"))
-				+ Files.readString(Path.of("../../docs/reference/voters.md"));
-		assertThat(pages.replace("`", "")).contains(advice);
+		String page = Files.readString(Path.of("../../docs/reference/observability.md"));
+		assertThat(page.replace("`", "")).contains(advice);
 	}
 
 	/**

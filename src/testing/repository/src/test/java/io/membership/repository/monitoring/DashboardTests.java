@@ -115,9 +115,9 @@ class DashboardTests {
 		}
 	}
 
-	/** These members have neither voters nor certificates. */
+	/** These members have no certificates. */
 	private static boolean hasNoData(PrometheusQuery query) {
-		return query.usesLeadershipMeters() || query.expression().contains("membership_certificate_");
+		return query.expression().contains("membership_certificate_");
 	}
 
 	private static List<PrometheusQuery> withData(List<PrometheusQuery> queries) {

@@ -3,10 +3,8 @@ package io.membership.repository.monitoring;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -21,11 +19,11 @@ import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.repository.LeadershipModule;
 import io.membership.simulation.Network;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Instances of an encrypted application in the simulator, and what each logs at the
@@ -43,9 +41,7 @@ final class Deployment implements AutoCloseable {
 
 	private int quorumSize = 1;
 
-	private int voters;
-
-	private Duration voterCertificateValidity = Duration.ofDays(90);
+	private @Nullable Duration certificateValidity;
 
 	private BiConsumer<Integer, Instance> stopListener = (number, instance) -> {
 	};
@@ -81,16 +77,9 @@ final class Deployment implements AutoCloseable {
 		this.quorumSize = quorumSize;
 	}
 
-	/**
-	 * Adds the meters of leader election. The first instances are the voters, and the
-	 * very first leads them.
-	 */
-	void setVoters(int voters) {
-		this.voters = voters;
-	}
-
-	void setVoterCertificateValidity(Duration remaining) {
-		this.voterCertificateValidity = remaining;
+	/** Stands in for a certificate, because the simulator has no TLS. */
+	void setCertificateValidity(Duration remaining) {
+		this.certificateValidity = remaining;
 	}
 
 	void onGracefulStop(BiConsumer<Integer, Instance> listener) {
@@ -112,10 +101,9 @@ final class Deployment implements AutoCloseable {
 		SimulatedMember member = this.cluster.create(nameOf(number), addressOf(number),
 				(config) -> this.settings.apply(config.withMemberlist(this::applyDefaults)).withMemberlist(overrides));
 		Instance instance = new Instance(member, this.quorumSize);
-		if (this.voters > 0) {
-			instance.addMeters(LeadershipModule.createMeters(number <= this.voters,
-					() -> Map.of("leading", number == 1, "problem", "", "groupSize", this.voters, "certificateExpiry",
-							Optional.of(Instant.now().plus(this.voterCertificateValidity)))));
+		if (this.certificateValidity != null) {
+			instance.addMeters((registry) -> registry.gauge("membership.certificate.expiry.seconds", this,
+					(it) -> it.certificateValidity.toSeconds()));
 		}
 		this.running.put(number, instance);
 		this.logs.runAs(addressOf(number), instance::start);

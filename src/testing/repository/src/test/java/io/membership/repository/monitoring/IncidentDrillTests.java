@@ -181,15 +181,11 @@ class IncidentDrillTests {
 					.logs(2, BLOCKED)
 					.logs(2, "events dropped so far")
 					.recoversBy((it) -> killAndStart(it, 2)),
-				new Situation("a graceful stop of all voters", 5).given((it) -> it.setVoters(3))
-					.when((it) -> IntStream.of(1, 2, 3).forEach(it::stop))
-					.raises("MembershipNoLeadingVoter")
-					.shows("Failed", 0)
-					.recoversBy((it) -> it.startAll(3)),
-				new Situation("an expiring certificate of the voters", 2).given((it) -> it.setVoters(1))
-					.when((it) -> it.setVoterCertificateValidity(Duration.ofDays(6)))
+				new Situation("an expiring certificate", 2)
+					.given((it) -> it.setCertificateValidity(Duration.ofDays(90)))
+					.when((it) -> it.setCertificateValidity(Duration.ofDays(6)))
 					.raises("MembershipCertificateExpiring node-1", "MembershipCertificateExpiring node-2")
-					.recoversBy((it) -> it.setVoterCertificateValidity(Duration.ofDays(90))),
+					.recoversBy((it) -> it.setCertificateValidity(Duration.ofDays(90))),
 				new Situation("a lost quorum", 3).given((it) -> it.setQuorumSize(2))
 					.when((it) -> IntStream.of(1, 3).forEach(it::kill))
 					.raises("MembershipJobWithoutOwner", "MembershipMemberFailed")

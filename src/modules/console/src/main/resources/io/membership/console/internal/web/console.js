@@ -3,7 +3,6 @@ import * as diagnosis from './diagnosis.js';
 import {duration, el, list} from './dom.js';
 import {health} from './health.js';
 import * as keys from './keys.js';
-import * as leaders from './leaders.js';
 import * as map from './map.js';
 import * as members from './members.js';
 import * as messages from './messages.js';
@@ -12,7 +11,7 @@ import * as services from './services.js';
 import {onChange, pollingMillis, start, store} from './store.js';
 import * as timeline from './timeline.js';
 
-const VIEWS = {overview, members, map, timeline, services, messages, leaders, keys, diagnosis};
+const VIEWS = {overview, members, map, timeline, services, messages, keys, diagnosis};
 
 const main = document.getElementById('main');
 let settings = null;

@@ -31,17 +31,14 @@ function warnings() {
   const {quorum, jobs} = store.cluster;
   const findings = store.diagnosis?.findings?.length;
   const ownerless = quorum?.state === 'present' ? jobs.filter((job) => !job.owner).length : 0;
-  const voter = store.leadership?.voter;
   return [
     named(store.members.filter(({status}) => status === 'failed'), 'has failed', 'have failed'),
     named(store.members.filter(({status}) => status === 'suspect'), 'is suspected', 'are suspected'),
     named(viewsThat('differs'), 'has a different member list', 'have a different member list'),
     named(viewsThat('silent'), 'does not answer queries', 'do not answer queries'),
     ownerless && `${count(ownerless, 'job has', 'jobs have')} no owner.`,
-    voter && (voter.problem ? 'The voter of this member is not running.' : !voter.leadingVoter && 'There is no leading voter.'),
     losesMessages() && 'Messages were lost in the last five minutes.',
     store.diagnosis?.error && `The diagnosis is unavailable. ${store.diagnosis.error}`,
-    store.leadership?.error && `The state of the voters is unavailable. ${store.leadership.error}`,
     store.overview?.error && `The comparison of the member lists is unavailable. ${store.overview.error}`,
     findings && `The diagnosis has ${count(findings, 'finding')}.`,
   ].filter(Boolean);

@@ -1,4 +1,4 @@
-import {can, speaksSerf} from './api.js';
+import {speaksSerf} from './api.js';
 import {chart} from './chart.js';
 import {finding} from './diagnosis.js';
 import {badge, clock, consoleLink, count, el, list, memberLink, PAGE} from './dom.js';
@@ -37,7 +37,6 @@ export function update() {
   const found = store.diagnosis?.findings ?? [];
   const events = recent();
   const jobs = store.cluster?.jobs ?? [];
-  const roles = store.leadership?.roles ?? [];
   list(parts.panels, known ? [
     found.length > 0 && item(findings, found),
     deviating.length > 0 && item(deviations, deviating.slice(0, PAGE), deviating.length, store.overview.agreement.members),
@@ -45,7 +44,7 @@ export function update() {
       store.members.length),
     store.overview?.counts?.length > 1 && item(trend),
     events.length > 0 && item(changes, events),
-    jobs.length + roles.length > 0 && item(owners, jobs, roles),
+    jobs.length > 0 && item(owners, jobs),
   ].filter(Boolean) : []);
   const plot = parts.panels.querySelector('.plot');
   plot?.replaceChildren(chart(store.overview.counts, store.overview.now, plot.clientWidth));
@@ -148,10 +147,8 @@ function changes(events) {
   return panel('Recent changes', el('a', {href: '#timeline'}, 'Timeline'), el('ol', {class: 'events'}, eventItems(events).map(({render}) => render())));
 }
 
-function owners(jobs, roles) {
-  const all = [...jobs.map(({key, owner}) => [key, 'job', owner]), ...roles.map(({name, member}) => [name, 'leader', member])]
-    .sort((one, other) => Boolean(one[2]) - Boolean(other[2]));
-  const name = 'Jobs and leaders';
-  return panel(name, can('clusterleadership') && el('a', {href: '#leaders'}, 'Leaders'),
-    rows(name, ['Name', 'Kind', 'Owner'], all.map(([key, kind, owner]) => [key, kind, owner ? memberLink(owner) : kind === 'job' ? badge('warning', 'no owner') : badge('info', 'free soon')])));
+function owners(jobs) {
+  const ownerlessFirst = [...jobs].sort((one, other) => Boolean(one.owner) - Boolean(other.owner));
+  return panel('Jobs', null,
+    rows('Jobs', ['Name', 'Owner'], ownerlessFirst.map(({key, owner}) => [key, owner ? memberLink(owner) : badge('warning', 'no owner')])));
 }

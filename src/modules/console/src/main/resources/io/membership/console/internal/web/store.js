@@ -17,7 +17,7 @@ export const PACE = {drawing: 0.1, summary: 1, list: 6, unchanged: 60};
 const STATUS_AFTER = {joined: 'alive', recovered: 'alive', suspected: 'suspect', leaving: 'leaving', left: 'left', failed: 'failed'};
 
 /** The members are sorted by name. The diagnosis is undefined until it has been loaded, and null if its endpoint is closed. */
-export const store = {cluster: null, members: [], events: [], live: false, problem: null, overview: null, consoles: new Map(), leadership: null,
+export const store = {cluster: null, members: [], events: [], live: false, problem: null, overview: null, consoles: new Map(),
   diagnosis: undefined, lossAt: 0, kinds: new Map()};
 
 export const natural = new Intl.Collator('en', {numeric: true});
@@ -74,7 +74,6 @@ export function start() {
     store.overview = answer;
     store.consoles = new Map(answer?.agreement?.views.map((view) => [view.name, view.console]));
   });
-  poll(() => paced(SLOW_MILLIS, PACE.summary), can('clusterleadership'), () => get('clusterleadership'), (answer) => store.leadership = answer);
   poll(() => DIAGNOSIS_MILLIS, can('clusterdiagnosis'), () => get('clusterdiagnosis'), (answer) => store.diagnosis = answer);
 }
 

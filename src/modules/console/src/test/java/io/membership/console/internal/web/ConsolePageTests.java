@@ -38,7 +38,7 @@ class ConsolePageTests {
 	private static final String AXE = "/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
 
 	private static final List<String> VIEWS = List.of("overview", "members", "members/shop-3", "map", "timeline",
-			"services", "messages", "leaders", "keys", "diagnosis");
+			"services", "messages", "keys", "diagnosis");
 
 	private static Browser browser;
 
@@ -123,7 +123,7 @@ class ConsolePageTests {
 			page.await("document.querySelectorAll('.members tbody tr').length === 2");
 			page.evaluate("document.querySelectorAll('.members tbody a')[0].click()");
 			page.await("document.querySelector('.detail h2')?.textContent.startsWith('<img')");
-			for (String view : List.of("overview", "map", "timeline", "services", "messages", "leaders", "keys")) {
+			for (String view : List.of("overview", "map", "timeline", "services", "messages", "keys")) {
 				open(page, view);
 				page.await("document.querySelector('main').textContent.includes('<img')");
 				assertThat(page.evaluate("document.querySelectorAll('main img, main script').length").asInt()).as(view)
@@ -279,18 +279,18 @@ class ConsolePageTests {
 	}
 
 	@Test
-	void anOperatorTransfersTheLeadToALiveVoterAndGivesUpARole() {
+	void aDialogThatOpensRightAfterAnotherCanBeConfirmed() {
 		this.stub.showMembers(3);
-		try (BrowserTab page = browser.open(this.stub.address() + "#leaders", 1280, 900, "light")) {
-			page.await("document.querySelectorAll('td.actions button').length === 2");
+		this.stub.reason = "maintenance: a new kernel";
+		this.stub.check = "_node_maintenance";
+		try (BrowserTab page = browser.open(this.stub.address() + "#services", 1280, 900, "light")) {
+			page.await("document.querySelector('.actions button') !== null");
 			String confirm = "document.querySelector('#dialog-yes').click();";
-			page.evaluate(clickOn("Let it lead"));
+			page.evaluate(clickOn("End"));
 			// the browser has not reported yet that the dialog was closed
-			page.evaluate(confirm + clickOn("Give up"));
+			page.evaluate(confirm + clickOn("End"));
 			page.evaluate(confirm);
-			eventually(() -> assertThat(this.stub.changes).hasSize(2)
-				.anyMatch((change) -> change.matches("POST clusterleadership/transfer .*\"name\":\"shop-2/.*"))
-				.anyMatch((change) -> change.matches("POST clusterleadership/yield .*\"name\":\"reports\".*")));
+			eventually(() -> assertThat(this.stub.changes).hasSize(2));
 		}
 	}
 
@@ -300,18 +300,18 @@ class ConsolePageTests {
 	}
 
 	@Test
-	void theLeadersViewAppearsOnlyWithItsEndpoint() {
+	void theServicesViewFollowsTheAccessToItsEndpoint() {
 		this.stub.showMembers(3);
-		this.stub.endpoints.put("clusterleadership", new EndpointDescriptor("clusterleadership", List.of("GET")));
-		try (BrowserTab page = browser.open(this.stub.address() + "#leaders", 1280, 900, "light")) {
-			page.await("document.querySelectorAll('.rows tbody tr').length === 6");
+		this.stub.endpoints.put("clusterservices", new EndpointDescriptor("clusterservices", List.of("GET")));
+		try (BrowserTab page = browser.open(this.stub.address() + "#services", 1280, 900, "light")) {
+			page.await("document.querySelector('td.actions') !== null");
 			assertThat(page.evaluate("document.querySelectorAll('td.actions button').length").asInt()).isZero();
 		}
-		this.stub.endpoints.remove("clusterleadership");
+		this.stub.endpoints.remove("clusterservices");
 		try (BrowserTab page = browser.open(this.stub.address() + "#members", 1280, 900, "light")) {
 			page.await("document.querySelectorAll('#views li').length > 5");
 			assertThat(page.evaluate("document.querySelector('#views').textContent").asString())
-				.doesNotContain("Leaders");
+				.doesNotContain("Services");
 		}
 	}
 

@@ -101,8 +101,7 @@ final class ConsoleStub implements AutoCloseable {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		for (String name : List.of("cluster", "clusterdiagnosis", "clusterkeys", "clusterleadership",
-				"clusterservices")) {
+		for (String name : List.of("cluster", "clusterdiagnosis", "clusterkeys", "clusterservices")) {
 			this.endpoints.put(name, new EndpointDescriptor(name, List.of("DELETE", "GET", "POST")));
 		}
 		this.server.setExecutor(this.threads);
@@ -224,7 +223,6 @@ final class ConsoleStub implements AutoCloseable {
 					""");
 			case "cluster/queries" -> new QueryResultDescriptor(all.stream().map(MemberDescriptor::name).toList(),
 					List.of(new Answer(SELF, "0.4", "text")), Map.of());
-			case "clusterleadership" -> leadership(all);
 			default -> Map.of();
 		};
 	}
@@ -252,18 +250,6 @@ final class ConsoleStub implements AutoCloseable {
 				List.of(new Sample(now - 1700, all.size() / 2, 0), new Sample(now - 1400, all.size(), 0),
 						new Sample(now - 300, views.size(), all.size() - views.size())),
 				new Agreement(Instant.now(), views.size(), views));
-	}
-
-	/** The endpoint is part of another artifact, which tests the page with a real one. */
-	private static Map<String, Object> leadership(List<MemberDescriptor> members) {
-		List<String> voters = members.stream().limit(3).map((member) -> member.name() + "/1f0c3b9a52d7e684").toList();
-		return Map.of(
-				"voter", Map.of("id", voters.get(0), "problem", "", "leading", true, "leadingVoter", voters.get(0),
-						"term", 7, "applied", 1204, "voters", voters),
-				"sessions", List.of(SELF, members.get(1).name()), "roles",
-				List.of(Map.of("name", "reports", "member", SELF, "token", 1797935775074L),
-						Map.of("name", "invoices", "member", members.get(1).name(), "token", 1797935814390L),
-						Map.of("name", "nightly-clean-up", "token", 1797935820863L)));
 	}
 
 	private Map<String, Object> service(String name, List<MemberDescriptor> members) {

@@ -52,8 +52,8 @@ class OverviewPageTests {
 		try (BrowserTab page = open("")) {
 			page.await("document.querySelector('.verdict.passing') !== null");
 			awaitText(page, "main", "shop-production", "5 of 5 alive", "5 reachable, 3 required", "3 of 4 agree",
-					"1 catching up, 1 Serf agent not compared", "0 queued", "Nothing waits", "sendRemindersjobshop-2",
-					"reportsleadershop-1", "30 min ago");
+					"1 catching up, 1 Serf agent not compared", "0 queued", "Nothing waits", "sendRemindersshop-2",
+					"30 min ago");
 			page.await("document.querySelector('.plot svg') !== null");
 			screenshot(page, "healthy.png");
 			show(5, 2);
@@ -66,7 +66,7 @@ class OverviewPageTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "clusterdiagnosis", "clusterleadership", "clusterconsole/overview" })
+	@ValueSource(strings = { "clusterdiagnosis", "clusterconsole/overview" })
 	void aFailedRequestIsNotTakenForGoodHealth(String path) {
 		show(3, 3);
 		this.stub.broken = path;
@@ -79,7 +79,6 @@ class OverviewPageTests {
 	void emptyCardsAreHidden() {
 		show(5, 5);
 		this.stub.jobsModule = false;
-		this.stub.endpoints.remove("clusterleadership");
 		this.stub.findings = false;
 		try (BrowserTab page = open("")) {
 			awaitText(page, ".verdict.passing", "No member has failed.");

@@ -1,13 +1,8 @@
 package io.membership.test;
 
-import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.jobs.OnOwner;
-import io.membership.leadership.LeaderElected;
-import io.membership.leadership.Leadership;
-import io.membership.leadership.internal.session.HeldLock;
-import io.membership.leadership.internal.session.SessionKeeper;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -19,22 +14,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The configuration file has seeds and votes, as in production. */
+/** The configuration file has seeds and a quorum, as in production. */
 @SpringBootTest
-@Import(LeadershipInTestsTests.Reports.class)
-class LeadershipInTestsTests {
-
-	@Test
-	void anApplicationInATestLeadsAndLocksWithoutSettings(@Autowired Reports reports, @Autowired Leadership leadership,
-			@Autowired SessionKeeper sessions) throws IOException {
-		AtomicInteger written = reports.written();
-		reports.write();
-		assertThat(written).hasValue(1);
-		assertThat(leadership.isLeader("reports")).isTrue();
-		try (HeldLock lock = sessions.tryLock("free").orElseThrow()) {
-			assertThat(lock.isValid()).isTrue();
-		}
-	}
+@Import(JobsInTestsTests.Reports.class)
+class JobsInTestsTests {
 
 	@Test
 	void anApplicationInATestOwnsItsJobsWithoutSettings(@Autowired Reports reports) {
@@ -51,8 +34,6 @@ class LeadershipInTestsTests {
 
 		private final AtomicInteger sent = new AtomicInteger();
 
-		private final AtomicInteger written = new AtomicInteger();
-
 		@OnOwner("mail")
 		@Scheduled(initialDelayString = "365d", fixedRateString = "365d")
 		void send() {
@@ -61,16 +42,6 @@ class LeadershipInTestsTests {
 
 		AtomicInteger sent() {
 			return this.sent;
-		}
-
-		@LeaderElected("reports")
-		@Scheduled(initialDelayString = "365d", fixedRateString = "365d")
-		void write() {
-			this.written.incrementAndGet();
-		}
-
-		AtomicInteger written() {
-			return this.written;
 		}
 
 	}

@@ -1,5 +1,0 @@
-/** Endpoint, health and meters of leader election. */
-@NullMarked
-package io.membership.leadership.internal.actuate;
-
-import org.jspecify.annotations.NullMarked;

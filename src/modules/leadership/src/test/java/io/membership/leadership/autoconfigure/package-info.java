@@ -1,4 +1,0 @@
-@NullMarked
-package io.membership.leadership.autoconfigure;
-
-import org.jspecify.annotations.NullMarked;

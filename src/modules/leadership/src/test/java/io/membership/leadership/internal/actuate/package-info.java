@@ -1,4 +1,0 @@
-@NullMarked
-package io.membership.leadership.internal.actuate;
-
-import org.jspecify.annotations.NullMarked;

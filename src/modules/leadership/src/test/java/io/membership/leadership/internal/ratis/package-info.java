@@ -1,4 +1,0 @@
-@NullMarked
-package io.membership.leadership.internal.ratis;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.membership.leadership.internal.session;
-
-import org.jspecify.annotations.NullMarked;

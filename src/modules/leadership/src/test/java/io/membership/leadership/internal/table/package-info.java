@@ -1,4 +1,0 @@
-@NullMarked
-package io.membership.leadership.internal.table;
-
-import org.jspecify.annotations.NullMarked;

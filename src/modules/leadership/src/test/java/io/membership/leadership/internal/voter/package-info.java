@@ -1,4 +1,0 @@
-@NullMarked
-package io.membership.leadership.internal.voter;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.membership.leadership;
-
-import org.jspecify.annotations.NullMarked;
