@@ -7,19 +7,18 @@ import io.membership.discovery.OnServiceChange
 import io.membership.spring.OnUserEvent
 import io.membership.spring.event.QueryEvent
 import io.membership.discovery.ServiceEvent
-import io.membership.jobs.internal.guard.GuardPostProcessor
-import io.membership.jobs.internal.guard.Lease
+import io.membership.cluster.Cluster
+import io.membership.cluster.ClusterConfig
+import io.membership.gossip.MemberlistConfig
+import io.membership.jobs.internal.JobsRuntime
 import jakarta.annotation.PreDestroy
+import java.net.InetAddress
 import java.time.Duration
-import java.time.Instant
-import java.util.Optional
 import java.util.concurrent.CopyOnWriteArrayList
 import kotlinx.coroutines.*
 import org.springframework.boot.SpringApplication
 import org.springframework.boot.SpringBootConfiguration
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration
-import org.springframework.context.ApplicationContext
-import org.springframework.context.annotation.Bean
 import org.springframework.context.annotation.Import
 import org.springframework.context.event.ContextClosedEvent
 import org.springframework.context.event.EventListener
@@ -41,7 +40,11 @@ val steps = CopyOnWriteArrayList<String>()
 @EnableScheduling
 @Import(Handlers::class, Jobs::class, Steps::class)
 @RestController
-class KotlinApplication(val template: ClusterTemplate, val manual: Steps) {
+class KotlinApplication(val template: ClusterTemplate, val manual: Steps, val jobs: JobsRuntime) {
+
+	/** A member without jobs, which completes a quorum of two. */
+	private val peer = Cluster.create(ClusterConfig.of(MemberlistConfig.lan("peer")
+		.withNetwork { it.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0) }))
 
 	@GetMapping("/query/{name}")
 	fun query(@PathVariable("name") name: String) =
@@ -51,37 +54,32 @@ class KotlinApplication(val template: ClusterTemplate, val manual: Steps) {
 	fun publish() = listOf("300", "fail", "0").onEach { template.publish("pause", it).join() }
 
 	@GetMapping("/acquire")
-	fun acquire() = true.also { LateLease.held = it }
+	fun acquire() = true.also {
+		peer.start()
+		peer.join(listOf("127.0.0.1:${template.self().address().port}")).join()
+	}
 
 	/** Ends a running call in one of two ways, and returns what happened. */
 	@GetMapping("/end/{how}")
 	fun end(@PathVariable("how") how: String): List<String> = runBlocking {
 		steps.clear()
-		ManualLease.held = true
-		ManualLease.released = CompletableDeferred()
 		started = CompletableDeferred<Unit>()
 		val caller = launch { manual.endless() }
 		started.await()
-		if (how == "revoke") ManualLease.held = false else caller.cancel()
-		ManualLease.released.await()
-		ManualLease.held = false
-		manual.endless()
+		if (how == "revoke") peer.close() else caller.cancel()
+		while (hasOpenRun("manual")) delay(10)
+		steps.add("released")
+		if (how == "revoke") manual.endless()
 		steps
+	}
+
+	private fun hasOpenRun(key: String) = jobs.coordination().job(key).let { job ->
+		job.javaClass.getDeclaredMethod("isRunning").apply { trySetAccessible() }.invoke(job) as Boolean
 	}
 
 	@EventListener(ContextClosedEvent::class)
 	fun closed() {
 		closing.complete(Unit)
-	}
-
-	companion object {
-
-		@Bean
-		@JvmStatic
-		fun guard(context: ApplicationContext) = GuardPostProcessor(Manual::class.java, context) { key ->
-			if (key == "late") LateLease else ManualLease
-		}
-
 	}
 
 }
@@ -156,14 +154,14 @@ open class Steps {
 		println("report ended")
 	}
 
-	@Manual("late")
+	@OnOwner("late")
 	@Scheduled(fixedRate = 3_600_000)
 	open suspend fun late() {
 		delay(10)
 		println("caught up")
 	}
 
-	@Manual("manual")
+	@OnOwner("manual")
 	@Scheduled(initialDelayString = "365d", fixedRateString = "365d")
 	open suspend fun endless() {
 		try {
@@ -175,52 +173,6 @@ open class Steps {
 			withContext(NonCancellable) { delay(200) }
 			steps.add("cleaned up")
 		}
-	}
-
-}
-
-annotation class Manual(val value: String, val skipIfMissed: Boolean = false)
-
-object LateLease : Lease by ManualLease, Lease.Permit {
-
-	@Volatile
-	var held = false
-
-	override fun name() = "late"
-
-	override fun tryAcquire() = Optional.ofNullable<Lease.Permit>(takeIf { held })
-
-	override fun isValid() = true
-
-	override fun close() = Unit
-
-}
-
-object ManualLease : Lease, Lease.Permit {
-
-	@Volatile
-	var held = false
-
-	@Volatile
-	var released = CompletableDeferred<Unit>()
-
-	override fun name() = "manual"
-
-	override fun isHeld() = held
-
-	override fun isVacant() = !held
-
-	override fun tryAcquire() = Optional.ofNullable<Lease.Permit>(takeIf { held })
-
-	override fun recordRun(task: String, time: Instant) = Unit
-
-	override fun lastRun(task: String) = Optional.empty<Instant>()
-
-	override fun isValid() = held
-
-	override fun close() {
-		steps.add("released")
-		released.complete(Unit)
 	}
 
 }

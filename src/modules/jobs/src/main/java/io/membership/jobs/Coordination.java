@@ -147,16 +147,6 @@ public final class Coordination {
 	}
 
 	/**
-	 * Returns whether {@link #lastRun} includes the runs of the other members.
-	 * @return {@code false} until this member has fetched them after its start, a long
-	 * pause, or the loss of its quorum
-	 */
-	public boolean isCaughtUp() {
-		Poller current = this.memberListPoller;
-		return current != null && current.isCaughtUp();
-	}
-
-	/**
 	 * Adds a listener whose events are buffered until {@link Subscription#resume()}. It
 	 * is called off the event loop, with one event at a time. If too many are pending,
 	 * later states replace earlier ones.

@@ -23,8 +23,9 @@ import java.lang.annotation.Target;
  * job does not move while a call is running, and a shutdown waits for the call. During a
  * network partition, each side runs the job, unless {@code membership.quorum.size} is
  * set. If the member loses that quorum, the call is interrupted. Without that setting,
- * runs can also overlap after a long pause. Use {@code @LeaderElected} if runs must never
- * overlap. With {@code membership.enabled=false}, the annotation has no effect.
+ * runs can also overlap after a long pause. If work must never happen twice, guard it
+ * with a row lock or a unique key in the transaction that stores its result. With
+ * {@code membership.enabled=false}, the annotation has no effect.
  * <p>
  * A Kotlin {@code suspend} function is guarded until its coroutine ends, and is canceled
  * instead of interrupted.

@@ -106,7 +106,7 @@ final class Poller {
 	 */
 	private @Nullable CompletableFuture<?> quorumAnnouncement;
 
-	private volatile boolean caughtUp;
+	private boolean caughtUp;
 
 	private List<Candidate> candidates = List.of();
 
@@ -341,10 +341,6 @@ final class Poller {
 			return alone;
 		}
 		return this.quorumAnnouncement.isDone();
-	}
-
-	boolean isCaughtUp() {
-		return this.caughtUp;
 	}
 
 	private void broadcastReport(boolean release) {

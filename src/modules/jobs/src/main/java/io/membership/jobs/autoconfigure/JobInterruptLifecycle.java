@@ -9,7 +9,7 @@ import org.springframework.context.ApplicationContext;
 
 /**
  * Interrupts the jobs that are still running when Spring gives up on the previous phase,
- * in which the guards wait for them.
+ * in which the guard waits for them.
  */
 final class JobInterruptLifecycle extends MembershipLifecycle {
 
@@ -30,10 +30,8 @@ final class JobInterruptLifecycle extends MembershipLifecycle {
 	@Override
 	protected CompletableFuture<?> stopAsync() {
 		this.running = false;
-		// not injected, because Spring would then stop this bean before them
-		this.context.getBeansOfType(GuardPostProcessor.class, false, false)
-			.values()
-			.forEach(GuardPostProcessor::interruptCalls);
+		// not injected, because Spring would then stop this bean before the guard
+		this.context.getBean(GuardPostProcessor.class).interruptCalls();
 		return CompletableFuture.completedFuture(null);
 	}
 

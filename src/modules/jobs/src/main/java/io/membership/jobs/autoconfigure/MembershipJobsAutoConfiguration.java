@@ -11,7 +11,6 @@ import io.membership.jobs.internal.actuate.JobsEndpointContributor;
 import io.membership.jobs.internal.actuate.QuorumHealthIndicator;
 import io.membership.jobs.internal.event.CoordinationEventPublisher;
 import io.membership.jobs.internal.guard.GuardPostProcessor;
-import io.membership.jobs.internal.guard.JobLease;
 import io.membership.jobs.internal.properties.QuorumProperties;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.context.ClusterRuntime;
@@ -83,10 +82,7 @@ public final class MembershipJobsAutoConfiguration {
 	 */
 	@Bean
 	static GuardPostProcessor membershipOnOwnerGuard(ApplicationContext context, ObjectProvider<JobsRuntime> runtimes) {
-		return new GuardPostProcessor(OnOwner.class, context, (key) -> {
-			JobsRuntime runtime = runtimes.getObject();
-			return new JobLease(key, runtime.coordination(), runtime.node());
-		});
+		return new GuardPostProcessor(context, runtimes::getObject);
 	}
 
 	@Bean
@@ -127,10 +123,8 @@ public final class MembershipJobsAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		JobMeters membershipJobMeters(JobsRuntime runtime, ObjectProvider<GuardPostProcessor> guards,
-				MembershipProperties properties) {
-			return new JobMeters(runtime.coordination().quorum(), guards.stream().toList(),
-					ClusterNameTag.of(properties));
+		JobMeters membershipJobMeters(JobsRuntime runtime, GuardPostProcessor guard, MembershipProperties properties) {
+			return new JobMeters(runtime.coordination().quorum(), guard, ClusterNameTag.of(properties));
 		}
 
 	}

@@ -1,5 +1,5 @@
 /**
- * The running coordination, which the leadership module shares.
+ * The running coordination. Not part of the API.
  */
 @NullMarked
 package io.membership.jobs.internal;

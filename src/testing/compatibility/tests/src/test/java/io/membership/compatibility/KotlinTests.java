@@ -31,7 +31,7 @@ class KotlinTests {
 	}
 
 	@Test
-	void suspendingFunctionsHandleMessagesAndHoldTheirLeaseUntilTheyEnd() throws IOException {
+	void suspendingFunctionsHandleMessagesAndKeepTheirJobUntilTheyEnd() throws IOException {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess application = applications.launch("kotlin", classPath("kotlin-compiler"), MAIN,
 					Map.of("spring.task.scheduling.pool.size", 3));
@@ -41,22 +41,34 @@ class KotlinTests {
 			assertThat(application.http().get("query/observed")).isEmpty();
 			assertThat(application.http().get("query/broken")).isEmpty();
 			application.http().get("publish");
-			application.http().get("acquire");
 			eventually(() -> assertThat(application.process().log())
 				.containsSubsequence("paused for 300", "Handlers.pause failed to process", "paused for 0")
 				.contains("Handlers.broken failed to process", "service app-0 changed", "billing started",
-						"report started")
-				.containsSubsequence("late of job 'late' runs late", "caught up"));
-			for (String how : List.of("revoke", "cancel")) {
-				assertThat(application.http().get("end/" + how))
-					.hasToString("[\"started\",\"cleaned up\",\"released\"]");
-			}
+						"report started"));
 			application.process().terminate();
 			application.process().awaitExit();
 			assertThat(application.process().log())
 				.containsSubsequence("The shutdown waits for", "report ended", "beans destroyed")
 				.containsSubsequence("billing ended", "beans destroyed");
 			assertThat(application.process().log()).doesNotContain(" ERROR ");
+		}
+	}
+
+	@Test
+	void aSuspendingJobRunsLateAndCleansUpBeforeItIsReleased() throws IOException {
+		try (Applications applications = new Applications()) {
+			ApplicationProcess application = applications.launch("kotlin", classPath("kotlin-compiler"), MAIN,
+					Map.of("spring.task.scheduling.pool.size", 3, "membership.quorum.size", 2,
+							"membership.quorum.grace", "2s"));
+			application.awaitReady();
+			eventually(() -> assertThat(application.process().log()).contains("job 'late' has no owner"));
+			application.http().get("acquire");
+			eventually(() -> assertThat(application.process().log()).containsSubsequence("late of job 'late' runs late",
+					"caught up"));
+			for (String how : List.of("cancel", "revoke")) {
+				assertThat(application.http().get("end/" + how))
+					.hasToString("[\"started\",\"cleaned up\",\"released\"]");
+			}
 		}
 	}
 

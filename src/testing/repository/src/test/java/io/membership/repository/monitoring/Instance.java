@@ -13,9 +13,9 @@ import io.membership.channel.internal.metrics.TopicMeters;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.OnOwner;
 import io.membership.jobs.QuorumConfig;
+import io.membership.jobs.internal.JobsRuntime;
 import io.membership.jobs.internal.actuate.JobMeters;
 import io.membership.jobs.internal.guard.GuardPostProcessor;
-import io.membership.jobs.internal.guard.JobLease;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.metrics.ClusterMeters;
@@ -53,14 +53,13 @@ final class Instance {
 		// registered after the refresh, so it lists the task but starts no scheduler
 		ScheduledAnnotationBeanPostProcessor scheduling = new ScheduledAnnotationBeanPostProcessor();
 		context.getBeanFactory().registerSingleton("scheduling", scheduling);
-		GuardPostProcessor guard = new GuardPostProcessor(OnOwner.class, context,
-				(key) -> new JobLease(key, this.coordination, node));
+		GuardPostProcessor guard = new GuardPostProcessor(context, () -> new JobsRuntime(node, this.coordination));
 		scheduling.postProcessAfterInitialization(guard.postProcessAfterInitialization(new Billing(), "billing"),
 				"billing");
 		guard.afterSingletonsInstantiated();
 		List.of(new ClusterMeters(node, Tags.empty()),
 				new TopicMeters(InternalChannels.of(Channels.of(member.cluster())).metrics(), Tags.empty()),
-				new JobMeters(this.coordination.quorum(), List.of(guard), Tags.empty()))
+				new JobMeters(this.coordination.quorum(), guard, Tags.empty()))
 			.forEach(this::addMeters);
 	}
 

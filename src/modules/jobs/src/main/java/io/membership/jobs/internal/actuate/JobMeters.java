@@ -14,7 +14,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 
-/** Binds the meters of the quorum, and of each job and role that has guarded methods. */
+/** Binds the meters of the quorum, and of each job that has guarded methods. */
 public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 
 	/**
@@ -26,7 +26,7 @@ public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 			"1 if this member has a quorum, 0 if it has lost it or has had none since its start.");
 
 	private static final MeterDefinition OWNER = MeterDefinition.gauge("membership.job.owner", null,
-			"1 if this member owns the job or holds the role, otherwise 0.", MeterTag.of(JOB_TAG));
+			"1 if this member owns the job, otherwise 0.", MeterTag.of(JOB_TAG));
 
 	private static final MeterDefinition RUNS = MeterDefinition.counter("membership.job.runs", null,
 			"Runs of the job's methods: started on time, started late, skipped by all members, or interrupted.",
@@ -37,13 +37,13 @@ public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 
 	private final Quorum quorum;
 
-	private final List<GuardPostProcessor> guards;
+	private final GuardPostProcessor guard;
 
 	private final Tags commonTags;
 
-	public JobMeters(Quorum quorum, List<GuardPostProcessor> guards, Tags commonTags) {
+	public JobMeters(Quorum quorum, GuardPostProcessor guard, Tags commonTags) {
 		this.quorum = quorum;
-		this.guards = guards;
+		this.guard = guard;
 		this.commonTags = commonTags;
 	}
 
@@ -51,14 +51,12 @@ public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 	public void bindTo(MeterRegistry registry) {
 		new MeterRegistrar(registry, this.commonTags).gauge(QUORUM, Tags.empty(), this.quorum,
 				(source) -> source.isPresent() ? 1 : 0);
-		this.guards.forEach((guard) -> guard.addJobObserver((job) -> {
-
-			bindJobMeters(new MeterRegistrar(registry, this.commonTags.and(JOB_TAG, job.lease().name())), job);
-		}));
+		this.guard.addJobObserver(
+				(job) -> bindJobMeters(new MeterRegistrar(registry, this.commonTags.and(JOB_TAG, job.name())), job));
 	}
 
 	private static void bindJobMeters(MeterRegistrar registry, GuardedJob job) {
-		registry.gauge(OWNER, Tags.empty(), job, (source) -> source.lease().isHeld() ? 1 : 0);
+		registry.gauge(OWNER, Tags.empty(), job, (source) -> source.isOwnedLocally() ? 1 : 0);
 		for (GuardedJob.Outcome outcome : GuardedJob.Outcome.values()) {
 			registry.counter(RUNS, Tags.of("outcome", MeterTag.valueOf(outcome)), job,
 					(source) -> source.runCount(outcome));

@@ -1,6 +1,5 @@
 package io.membership.jobs.internal.guard;
 
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.ZoneId;
@@ -15,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.membership.internal.runtime.DaemonThreads;
+import io.membership.jobs.internal.JobsRuntime;
 import io.membership.jobs.internal.guard.GuardedJob.Call;
 import io.membership.jobs.internal.guard.GuardedJob.Outcome;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -26,15 +26,13 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.Task;
 
 /**
- * Runs a method only while this member holds its lease. A dedicated thread, which runs no
- * application code, interrupts calls that have lost their lease and submits late runs.
+ * Runs a method only while this member owns its job. A dedicated thread, which runs no
+ * application code, interrupts calls that have lost that ownership and submits late runs.
  * Thread-safe.
  */
 final class Guard implements MethodInterceptor {
@@ -43,9 +41,7 @@ final class Guard implements MethodInterceptor {
 
 	private static final Logger logger = LoggerFactory.getLogger(Guard.class);
 
-	private final Class<? extends Annotation> annotation;
-
-	private final Function<String, Lease> leaseFactory;
+	private final Supplier<JobsRuntime> runtime;
 
 	private final Function<Method, String> keyResolver;
 
@@ -59,17 +55,15 @@ final class Guard implements MethodInterceptor {
 
 	private volatile @Nullable ScheduledTaskRegistrar registrar;
 
-	private @Nullable Thread leaseWatcher;
+	private @Nullable Thread ownershipWatcher;
 
 	private boolean draining;
 
 	private volatile boolean closed;
 
-	Guard(Class<? extends Annotation> annotation, Function<Method, String> keyResolver,
-			Function<String, Lease> leaseFactory) {
+	Guard(Function<Method, String> keyResolver, Supplier<JobsRuntime> runtime) {
 		this.keyResolver = keyResolver;
-		this.annotation = annotation;
-		this.leaseFactory = leaseFactory;
+		this.runtime = runtime;
 	}
 
 	@Override
@@ -130,14 +124,14 @@ final class Guard implements MethodInterceptor {
 	/** Returns the job of a method, and makes this member a candidate for it. */
 	GuardedJob getOrRegisterJob(Method method) {
 		GuardedJob job = this.jobsByKey.get(keyOf(method));
-		return (job != null) ? job : registerJob(method, this.leaseFactory.apply(keyOf(method)));
+		return (job != null) ? job : registerJob(method, new GuardedJob(keyOf(method), this.runtime.get()));
 	}
 
-	private synchronized GuardedJob registerJob(Method method, Lease lease) {
+	private synchronized GuardedJob registerJob(Method method, GuardedJob created) {
 
 		GuardedJob job = this.jobsByKey.get(keyOf(method));
 		if (job == null) {
-			job = new GuardedJob(lease);
+			job = created;
 			if (this.draining) {
 				job.drain().join();
 			}
@@ -146,10 +140,10 @@ final class Guard implements MethodInterceptor {
 				observer.accept(job);
 			}
 		}
-		if (this.leaseWatcher == null) {
-			Thread watcher = DaemonThreads.create("membership-guard", this::watchLeasesAndLateRuns);
+		if (this.ownershipWatcher == null) {
+			Thread watcher = DaemonThreads.create("membership-guard", this::watchOwnershipAndLateRuns);
 			watcher.start();
-			this.leaseWatcher = watcher;
+			this.ownershipWatcher = watcher;
 		}
 		return job;
 	}
@@ -167,9 +161,7 @@ final class Guard implements MethodInterceptor {
 	TriggerInterceptor createTriggerInterceptor(String bean, Class<?> type, Supplier<List<Task>> tasks) {
 		TriggerInterceptor interceptor = new TriggerInterceptor(tasks, (invoked, schedules) -> {
 			Method method = AopUtils.getMostSpecificMethod(invoked, type);
-			boolean skip = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
-				.get(this.annotation)
-				.getBoolean("skipIfMissed");
+			boolean skip = JobMethods.annotationOf(method).skipIfMissed();
 			return new ScheduledRuns(getOrRegisterJob(method), bean + "." + method.getName(), skip, schedules,
 					schedulerClock());
 		});
@@ -183,7 +175,7 @@ final class Guard implements MethodInterceptor {
 		return (scheduler != null) ? scheduler.getClock() : Clock.system(ZoneId.systemDefault());
 	}
 
-	private void watchLeasesAndLateRuns() {
+	private void watchOwnershipAndLateRuns() {
 		while (!this.closed) {
 			this.jobsByKey.values().forEach((job) -> runAndLogFailure(() -> job.interruptCalls(false)));
 			ScheduledTaskRegistrar current = this.registrar;
@@ -224,7 +216,7 @@ final class Guard implements MethodInterceptor {
 	synchronized void close() {
 		this.closed = true;
 		interruptCalls();
-		LockSupport.unpark(this.leaseWatcher);
+		LockSupport.unpark(this.ownershipWatcher);
 	}
 
 }

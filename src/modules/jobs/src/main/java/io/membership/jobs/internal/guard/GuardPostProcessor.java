@@ -1,6 +1,5 @@
 package io.membership.jobs.internal.guard;
 
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
@@ -10,10 +9,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.membership.jobs.OnOwner;
+import io.membership.jobs.internal.JobsRuntime;
 import io.membership.spring.internal.handler.HandlerMethods;
 import io.membership.spring.internal.handler.InvalidHandlerMethodException;
 import io.membership.spring.internal.handler.SuspendingFunctions;
@@ -37,8 +37,6 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTask;
@@ -51,9 +49,9 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringValueResolver;
 
 /**
- * Proxies beans so that their annotated methods run only under a {@link Lease}, and
- * rejects methods that a proxy cannot guard. The guard runs inside {@code @Async} and
- * outside {@code @Transactional}, so the lease covers the actual work and its commit. On
+ * Proxies beans so that their {@link OnOwner} methods run only on the owner, and rejects
+ * methods that a proxy cannot guard. The guard runs inside {@code @Async} and outside
+ * {@code @Transactional}, so ownership covers the actual work and its commit. On
  * shutdown, it waits for running calls before the member leaves.
  */
 public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
@@ -64,8 +62,6 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	private static final int UNPROXYABLE_MODIFIERS = Modifier.FINAL | Modifier.PRIVATE | Modifier.STATIC;
 
 	private static final String KOTLIN_OPEN_HINT = "Declare the class and the function open, and not private.";
-
-	private final Class<? extends Annotation> annotation;
 
 	private final ApplicationContext context;
 
@@ -83,19 +79,14 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 
 	/**
 	 * Creates the post-processor.
-	 * @param annotation marks the methods; has the attribute {@code skipIfMissed}
 	 * @param context the context of the beans
-	 * @param leases returns the lease of a key; called when all singletons exist
+	 * @param runtime returns the coordination; called when all singletons exist
 	 */
-	public GuardPostProcessor(Class<? extends Annotation> annotation, ApplicationContext context,
-			Function<String, Lease> leases) {
-		this.annotation = annotation;
+	public GuardPostProcessor(ApplicationContext context, Supplier<JobsRuntime> runtime) {
 		this.context = context;
-		this.guard = new Guard(annotation, (method) -> context.getEnvironment()
-			.resolveRequiredPlaceholders(
-					MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).get(annotation).getString("value")),
-				leases);
-		this.guardAdvisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, annotation, true),
+		this.guard = new Guard((method) -> context.getEnvironment()
+			.resolveRequiredPlaceholders(JobMethods.annotationOf(method).value()), runtime);
+		this.guardAdvisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, OnOwner.class, true),
 				this.guard);
 		this.advisor = this.guardAdvisor;
 		setBeforeExistingAdvisors(true);
@@ -113,11 +104,8 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	}
 
 	private Set<Method> findGuardedMethods(Class<?> type) {
-		return MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter) this::isGuarded);
-	}
-
-	private boolean isGuarded(Method method) {
-		return AnnotatedElementUtils.hasAnnotation(method, this.annotation);
+		return MethodIntrospector.selectMethods(type,
+				(ReflectionUtils.MethodFilter) (method) -> AnnotatedElementUtils.hasAnnotation(method, OnOwner.class));
 	}
 
 	@Override
@@ -127,7 +115,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 			String initMethod = beanFactory().containsBeanDefinition(beanName)
 					? beanFactory().getMergedBeanDefinition(beanName).getInitMethodName() : null;
 			findGuardedMethods(bean.getClass()).forEach((method) -> JobMethods.validate(method, bean.getClass(),
-					initMethod, ifScheduling(beanFactory()::resolveEmbeddedValue), this.annotation));
+					initMethod, ifScheduling(beanFactory()::resolveEmbeddedValue)));
 		}
 		return bean;
 	}
@@ -178,7 +166,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	}
 
 	private void validateGuardedMethod(Method method, Class<?> type, Object bean) {
-		SuspendingFunctions.requireLibraries(method, this.annotation);
+		SuspendingFunctions.requireLibraries(method, OnOwner.class);
 		if (!SuspendingFunctions.returnsNothing(method)) {
 			throw invalidMethodException(method, "returns a value, which only one member would have.",
 					"Let it return void.");
@@ -200,10 +188,6 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 					KotlinDetector.isKotlinType(type) ? KOTLIN_OPEN_HINT
 							: "Remove the modifier final from " + type.getName() + ".");
 		}
-		if (this.annotation != OnOwner.class && AnnotatedElementUtils.hasAnnotation(method, OnOwner.class)) {
-			throw invalidMethodException(method, "with @OnOwner, which can select different members.",
-					"Remove one of them.");
-		}
 	}
 
 	private void requireExposedByProxy(Method method, Object proxy) {
@@ -221,7 +205,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	}
 
 	private InvalidHandlerMethodException invalidMethodException(Method method, String problem, String action) {
-		return new InvalidHandlerMethodException(method, this.annotation, problem, action);
+		return new InvalidHandlerMethodException(method, OnOwner.class, problem, action);
 	}
 
 	/** Required if the application has given {@code @EnableAsync} a higher precedence. */
@@ -251,9 +235,9 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	@Override
 	public void afterSingletonsInstantiated() {
 		Set<Method> methods = new HashSet<>(this.taskChecks.keySet());
-		methods.addAll(new HandlerMethods(beanFactory(), List.of(this.annotation)).findAnnotatedMethods());
+		methods.addAll(new HandlerMethods(beanFactory(), List.of(OnOwner.class)).findAnnotatedMethods());
 		methods.forEach((method) -> JobMethods.validate(method, method.getDeclaringClass(), null,
-				ifScheduling(new EmbeddedValueResolver(beanFactory())), this.annotation));
+				ifScheduling(new EmbeddedValueResolver(beanFactory()))));
 		methods.forEach(this::registerScheduledJob);
 	}
 
@@ -270,7 +254,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 			.anyMatch((other) -> this.guard.keyOf(other).equals(key) && hasTask(other))) {
 			throw invalidMethodException(method,
 					"is " + (lazy ? "lazy" : "disabled") + ", but shares '" + key + "' with a method that is not.",
-					"Give it a separate key or role.");
+					"Give it a separate key.");
 		}
 		logger.info("{}.{} is not scheduled, so this instance does not run job '{}'",
 				method.getDeclaringClass().getSimpleName(), method.getName(), key);

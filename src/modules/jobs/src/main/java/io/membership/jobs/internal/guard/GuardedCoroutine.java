@@ -19,10 +19,11 @@ import reactor.core.publisher.MonoSink;
 import org.springframework.aop.ProxyMethodInvocation;
 
 /**
- * Holds a lease until a Kotlin coroutine has ended, and cancels the coroutine where a
- * thread would be interrupted. Spring's proxies represent the coroutine as a
- * {@link Mono}. Canceling that would hide the end of the coroutine, so this class joins
- * its context to cancel its {@link Job} instead. Loaded only for suspending functions.
+ * Keeps a job on this member until a Kotlin coroutine has ended, and cancels the
+ * coroutine where a thread would be interrupted. Spring's proxies represent the coroutine
+ * as a {@link Mono}. Canceling that would hide the end of the coroutine, so this class
+ * joins its context to cancel its {@link Job} instead. Loaded only for suspending
+ * functions.
  */
 final class GuardedCoroutine extends AbstractCoroutineContextElement implements ThreadContextElement<Boolean> {
 

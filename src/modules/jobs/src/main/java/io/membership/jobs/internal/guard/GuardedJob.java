@@ -9,19 +9,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLongArray;
 
+import io.membership.jobs.Coordination;
+import io.membership.jobs.Job;
+import io.membership.jobs.internal.JobsRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the running calls of all methods that share a lease, so that a shutdown can wait
- * for them and the loss of the lease can interrupt them. Thread-safe.
+ * Tracks the running calls of all methods that share a job key, so that a shutdown can
+ * wait for them and the loss of ownership can interrupt them. Thread-safe.
  */
 public final class GuardedJob {
 
 	private static final Logger logger = LoggerFactory.getLogger(GuardedJob.class);
 
-	private final Lease lease;
+	private final JobsRuntime runtime;
+
+	private final Job job;
 
 	private final Set<String> scheduledMethods = ConcurrentHashMap.newKeySet();
 
@@ -32,12 +37,25 @@ public final class GuardedJob {
 	/** Set while no call may start; completes when the last one has returned. */
 	private @Nullable CompletableFuture<Boolean> drainCompleted;
 
-	GuardedJob(Lease lease) {
-		this.lease = lease;
+	/** Registers the local member as a candidate for the job. */
+	GuardedJob(String key, JobsRuntime runtime) {
+		this.runtime = runtime;
+		this.job = runtime.coordination().job(key);
 	}
 
-	public Lease lease() {
-		return this.lease;
+	/** Returns whether this member is the owner, even if it is handing the job over. */
+	public boolean isOwnedLocally() {
+		return this.job.owner()
+			.filter((owner) -> owner.name().equals(this.runtime.node().membership().name()))
+			.isPresent();
+	}
+
+	boolean hasOwner() {
+		return this.job.owner().isPresent();
+	}
+
+	Coordination coordination() {
+		return this.runtime.coordination();
 	}
 
 	/** Returns the number of runs on this member since startup. */
@@ -87,22 +105,22 @@ public final class GuardedJob {
 	}
 
 	synchronized boolean canStartCall() {
-		Optional<Lease.Permit> permit = tryAcquirePermit();
-		permit.ifPresent(Lease.Permit::close);
-		return permit.isPresent();
+		Optional<Job.Run> run = tryStartRun();
+		run.ifPresent(Job.Run::close);
+		return run.isPresent();
 	}
 
-	private synchronized Optional<Lease.Permit> tryAcquirePermit() {
-		return (this.drainCompleted != null) ? Optional.empty() : this.lease.tryAcquire();
+	private synchronized Optional<Job.Run> tryStartRun() {
+		return (this.drainCompleted != null) ? Optional.empty() : this.job.tryStart();
 	}
 
 	/** Starts a call on the current thread, if this member may. */
 	synchronized @Nullable Call tryBeginCall(String method) {
-		Optional<Lease.Permit> permit = tryAcquirePermit();
-		if (permit.isEmpty()) {
+		Optional<Job.Run> run = tryStartRun();
+		if (run.isEmpty()) {
 			return null;
 		}
-		Call call = new Call(method, permit.get());
+		Call call = new Call(method, run.get());
 		this.runningCalls.add(call);
 		return call;
 	}
@@ -124,10 +142,10 @@ public final class GuardedJob {
 		return this.drainCompleted;
 	}
 
-	/** Interrupts the calls that have lost their lease, or all of them. */
+	/** Interrupts the calls that may not continue, or all of them. */
 	synchronized void interruptCalls(boolean all) {
 		for (Call call : this.runningCalls) {
-			if (!call.interrupted && (all || !call.permit.isValid())) {
+			if (!call.interrupted && (all || !call.run.isValid())) {
 				call.interrupted = true;
 				recordRuns(Outcome.INTERRUPTED, 1);
 				if (call.cancelCoroutine != null) {
@@ -141,8 +159,8 @@ public final class GuardedJob {
 		}
 	}
 
-	String name() {
-		return this.lease.name();
+	public String name() {
+		return this.job.key();
 	}
 
 	private synchronized void endCall(Call call) {
@@ -152,7 +170,7 @@ public final class GuardedJob {
 			Thread.interrupted();
 		}
 		try {
-			call.permit.close();
+			call.run.close();
 		}
 		finally {
 			if (this.drainCompleted != null && this.runningCalls.isEmpty()) {
@@ -167,13 +185,13 @@ public final class GuardedJob {
 		/** It started when it was triggered or called. */
 		STARTED,
 
-		/** It started after its trigger, when this member had acquired the lease. */
+		/** It started after its trigger, when this member had become the owner. */
 		LATE,
 
 		/** No member started it. */
 		SKIPPED,
 
-		/** It was started, and interrupted because the lease was lost. */
+		/** It was started, and interrupted because this member lost the job. */
 		INTERRUPTED
 
 	}
@@ -186,15 +204,15 @@ public final class GuardedJob {
 
 		private final String methodName;
 
-		private final Lease.Permit permit;
+		private final Job.Run run;
 
 		private boolean interrupted;
 
 		private @Nullable Runnable cancelCoroutine;
 
-		private Call(String methodName, Lease.Permit permit) {
+		private Call(String methodName, Job.Run run) {
 			this.methodName = methodName;
-			this.permit = permit;
+			this.run = run;
 		}
 
 		void onCoroutineResumed() {

@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.membership.jobs.OnOwner;
 import io.membership.spring.internal.handler.InvalidHandlerMethodException;
 import org.jspecify.annotations.Nullable;
 
@@ -28,20 +29,23 @@ final class JobMethods {
 	private JobMethods() {
 	}
 
-	static void validate(Method method, Class<?> type, @Nullable String initMethod, StringValueResolver resolver,
-			Class<?> guard) {
+	static OnOwner annotationOf(Method method) {
+		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).get(OnOwner.class).synthesize();
+	}
+
+	static void validate(Method method, Class<?> type, @Nullable String initMethod, StringValueResolver resolver) {
 		Set<Scheduled> schedules = AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class);
 		if (schedules.isEmpty() || !schedules.stream().allMatch((schedule) -> repeats(schedule, resolver))) {
-			throw new InvalidHandlerMethodException(method, guard,
+			throw new InvalidHandlerMethodException(method, OnOwner.class,
 					"runs without a repeating schedule, so its work could be lost during a deployment.", ADVICE);
 		}
 		if (hasAnnotation(method, ".*Listener|OnUserEvent|OnQuery|OnServiceChange|PostConstruct|PreDestroy")
 				|| method.getName().equals("afterPropertiesSet") || method.getName().equals(initMethod)) {
-			throw new InvalidHandlerMethodException(method, guard,
+			throw new InvalidHandlerMethodException(method, OnOwner.class,
 					"is also a listener or a lifecycle callback, which could run on every member or on none.", ADVICE);
 		}
 		if (hasAnnotation(method, "Retry(able)?") || hasAnnotation(type, "Retry(able)?")) {
-			throw new InvalidHandlerMethodException(method, guard,
+			throw new InvalidHandlerMethodException(method, OnOwner.class,
 					"is retried, which would restart it after another member has taken over.",
 					"Retry inside the method instead, and give up when the thread is interrupted.");
 		}

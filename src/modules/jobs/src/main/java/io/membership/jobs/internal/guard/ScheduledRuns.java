@@ -23,7 +23,7 @@ import org.springframework.scheduling.config.TriggerTask;
 /**
  * Decides which triggers of one scheduled method run on this member. A trigger that
  * cannot run stays pending until a run by any member covers it, or until this member
- * acquires the lease and runs it late. A pending cron trigger is shared, because the next
+ * becomes the owner and runs it late. A pending cron trigger is shared, because the next
  * owner may be a member that starts after it. Thread-safe.
  */
 final class ScheduledRuns {
@@ -70,8 +70,8 @@ final class ScheduledRuns {
 
 	private Instant previousTriggerTime;
 
-	/** Whether this member held the lease at its previous trigger. */
-	private boolean heldLeaseAtLastTrigger;
+	/** Whether this member owned the job at its previous trigger. */
+	private boolean wasOwnerAtLastTrigger;
 
 	/** The latest run that was known after the previous trigger. */
 	private @Nullable Instant lastKnownRun;
@@ -108,15 +108,15 @@ final class ScheduledRuns {
 			this.overdueHandledUntil = this.createdAt;
 			Occurrence occurrence = correctForClockStep(fired);
 			this.previousTriggerTime = occurrence.time();
-			Call call = this.job.lease().knowsLastRuns() ? this.job.tryBeginCall(this.methodName) : null;
+			Call call = this.job.tryBeginCall(this.methodName);
 			Instant last = lastRun();
 			clearPendingIfAlreadyRun(last);
 			if (call == null) {
 				deferOccurrence(occurrence);
 				return null;
 			}
-			boolean takesOver = !this.heldLeaseAtLastTrigger || !Objects.equals(last, this.lastKnownRun);
-			this.heldLeaseAtLastTrigger = true;
+			boolean takesOver = !this.wasOwnerAtLastTrigger || !Objects.equals(last, this.lastKnownRun);
+			this.wasOwnerAtLastTrigger = true;
 			this.lastKnownRun = last;
 			if (takesOver && occurrence.isCoveredBy(last)) {
 				logger.info("{} of job '{}' does not run, because it already ran at {}", this.methodName,
@@ -150,10 +150,10 @@ final class ScheduledRuns {
 	}
 
 	private void deferOccurrence(Occurrence occurrence) {
-		if (this.pendingOccurrence == null && this.job.lease().isVacant()) {
+		if (this.pendingOccurrence == null && !this.job.hasOwner()) {
 			logger.info("{} cannot run now, because job '{}' has no owner", this.methodName, this.job.name());
 		}
-		this.heldLeaseAtLastTrigger = false;
+		this.wasOwnerAtLastTrigger = false;
 		setPending(occurrence);
 	}
 
@@ -194,8 +194,7 @@ final class ScheduledRuns {
 			publishOverdueTrigger();
 			warnIfOverdue();
 			Occurrence due = this.pendingOccurrence;
-			if (due == null || this.lateRunSubmitted || this.activeRuns > 0 || !this.job.lease().knowsLastRuns()
-					|| !this.job.canStartCall()) {
+			if (due == null || this.lateRunSubmitted || this.activeRuns > 0 || !this.job.canStartCall()) {
 				return false;
 			}
 			if (this.skipIfMissed) {
@@ -332,13 +331,13 @@ final class ScheduledRuns {
 	}
 
 	private void shareTime(String suffix, Instant time) {
-		this.job.taskNamesOf(this.methodName).forEach((task) -> this.job.lease().recordRun(task + suffix, time));
+		this.job.taskNamesOf(this.methodName).forEach((task) -> this.job.coordination().recordRun(task + suffix, time));
 	}
 
 	private Optional<Instant> sharedTime(String suffix) {
 		return this.job.taskNamesOf(this.methodName)
 			.stream()
-			.flatMap((task) -> this.job.lease().lastRun(task + suffix).stream())
+			.flatMap((task) -> this.job.coordination().lastRun(task + suffix).stream())
 			.max(Instant::compareTo);
 	}
 

@@ -1,5 +1,5 @@
 /**
- * Restricts annotated methods to the member that holds a lease, and makes up for missed
+ * Restricts annotated methods to the member that owns their job, and makes up for missed
  * scheduled runs. Not part of the API.
  */
 @NullMarked

@@ -62,11 +62,11 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
-/** The guard in a plain application context, with a lease that the test controls. */
+/** The guard in a plain application context, with a ownership that the test controls. */
 @ExtendWith(OutputCaptureExtension.class)
 class GuardTests {
 
-	private final TestLease lease = new TestLease("billing", new ConcurrentHashMap<>());
+	private final TestOwnership ownership = new TestOwnership("billing", new ConcurrentHashMap<>());
 
 	private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 
@@ -91,7 +91,7 @@ class GuardTests {
 		await("the missed trigger").until(() -> output.toString().contains("has no owner"));
 		this.context.getBean(Hourly.class).run();
 		assertThat(this.probe.events).isEmpty();
-		this.lease.held = true;
+		this.ownership.held = true;
 		await("the late run").until(() -> !this.probe.events.isEmpty());
 		assertThat(this.probe.events).singleElement().asString().startsWith("reports-");
 	}
@@ -103,12 +103,12 @@ class GuardTests {
 			.getPropertySources()
 			.addFirst(new MapPropertySource("test", Map.of("spring.aop.proxy-target-class", proxyTargetClass)));
 		Instant due = Instant.parse("2024-02-29T00:00:00Z");
-		this.lease.recordRun("billing/work.run/overdue", due);
-		this.lease.held = true;
+		this.ownership.recordRun("billing/work.run/overdue", due);
+		this.ownership.held = true;
 		this.context.registerBean("work", LeapDay.class);
 		start(Scheduling.class);
 		await("the late run").until(() -> !this.probe.events.isEmpty());
-		assertThat(this.lease.lastRun("billing/work.run")).hasValue(due);
+		assertThat(this.ownership.lastRun("billing/work.run")).hasValue(due);
 	}
 
 	@Test
@@ -116,7 +116,7 @@ class GuardTests {
 		start(Scheduling.class, Yearly.class);
 		this.context.getBean(Yearly.class).run();
 		assertThat(output).doesNotContain("has no owner");
-		this.lease.held = true;
+		this.ownership.held = true;
 		this.probe.finish.countDown();
 		this.context.getBean(Yearly.class).run();
 		this.context.getBean(Yearly.class).run();
@@ -126,44 +126,44 @@ class GuardTests {
 	@Test
 	void aDirectCallDuringAScheduledRunIsNotMistakenForATrigger() {
 		this.context.registerBean("reports", TaskScheduler.class, ThreadPoolTaskScheduler::new);
-		this.lease.held = true;
+		this.ownership.held = true;
 		this.context.registerBean("work", Hourly.class);
 		start(Scheduling.class);
 		await("the scheduled run").until(() -> this.probe.events.size() == 1);
-		Optional<Instant> recorded = this.lease.lastRun("billing/work.run");
+		Optional<Instant> recorded = this.ownership.lastRun("billing/work.run");
 		new SimpleAsyncTaskExecutor("caller-").execute(this.context.getBean(Hourly.class)::run);
 		await("the direct call").until(() -> this.probe.events.contains("caller-1"));
-		assertThat(this.lease.lastRun("billing/work.run")).isPresent().isEqualTo(recorded);
+		assertThat(this.ownership.lastRun("billing/work.run")).isPresent().isEqualTo(recorded);
 	}
 
 	@ParameterizedTest
 	@ValueSource(classes = { Asynchronous.class, AsynchronousFirst.class })
 	@Tag("ci")
-	void theLeaseCoversAnAsyncMethodAndItsCommit(Class<?> configuration, CapturedOutput output) {
+	void ownershipCoversAnAsyncMethodAndItsCommit(Class<?> configuration, CapturedOutput output) {
 		PlatformTransactionManager transactions = mock();
 		given(transactions.getTransaction(any())).willReturn(new SimpleTransactionStatus());
-		willAnswer((call) -> this.probe.events.add("commit with " + this.lease.permits)).given(transactions)
+		willAnswer((call) -> this.probe.events.add("commit with " + this.ownership.openRuns)).given(transactions)
 			.commit(any());
 		this.context.registerBean(PlatformTransactionManager.class, () -> transactions);
 		this.context.registerBean("taskExecutor", Executor.class, () -> new SimpleAsyncTaskExecutor("async-"));
 		start(Scheduling.class, configuration, InBackground.class);
 		await("the missed trigger").until(() -> output.toString().contains("has no owner"));
-		this.lease.held = true;
+		this.ownership.held = true;
 		await("the late run").until(() -> !this.probe.events.isEmpty());
 		this.probe.finish.countDown();
-		await("its end").until(() -> this.lease.permits.get() == 0);
+		await("its end").until(() -> this.ownership.openRuns.get() == 0);
 		assertThat(this.probe.events).containsExactly("async-2", "returned", "commit with 1");
 	}
 
 	@Test
-	void aCallIsInterruptedWhenTheLeaseIsLost() {
+	void aCallIsInterruptedWhenOwnershipIsLost() {
 		CompletableFuture<Boolean> call = callInBackground();
-		this.lease.held = false;
+		this.ownership.held = false;
 		assertThat(call).as("the interrupt status of the caller")
 			.succeedsWithin(Duration.ofMinutes(1))
 			.isEqualTo(false);
 		assertThat(this.probe.events).endsWith("interrupted");
-		assertThat(this.lease.permits).hasValue(0);
+		assertThat(this.ownership.openRuns).hasValue(0);
 	}
 
 	@Test
@@ -197,7 +197,7 @@ class GuardTests {
 
 	@Test
 	void anInstanceWithSchedulingOffIsNoCandidate() {
-		this.lease.held = true;
+		this.ownership.held = true;
 		this.probe.finish.countDown();
 		start(Yearly.class);
 		this.context.getBean(Yearly.class).run();
@@ -263,7 +263,7 @@ class GuardTests {
 	}
 
 	private CompletableFuture<Boolean> callInBackground() {
-		this.lease.held = true;
+		this.ownership.held = true;
 		start(Scheduling.class, Yearly.class);
 		Yearly work = this.context.getBean(Yearly.class);
 		CompletableFuture<Boolean> call = CompletableFuture.supplyAsync(() -> {
@@ -276,7 +276,7 @@ class GuardTests {
 
 	private void start(Class<?>... beans) {
 		this.context.registerBean(GuardPostProcessor.class,
-				() -> new GuardPostProcessor(OnOwner.class, this.context, (key) -> this.lease));
+				() -> new GuardPostProcessor(this.context, () -> this.ownership.runtime));
 		this.context.registerBean(Probe.class, () -> this.probe);
 		this.context.register(beans);
 		this.context.refresh();

@@ -24,8 +24,10 @@ import java.util.stream.LongStream;
 import io.membership.Addresses;
 import io.membership.gossip.internal.InternalMembership;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.jobs.Coordination;
 import io.membership.jobs.Coordinations;
 import io.membership.jobs.QuorumConfig;
+import io.membership.jobs.internal.JobsRuntime;
 import io.membership.jobs.internal.guard.GuardedJob.Outcome;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -259,14 +261,14 @@ class JobHistoryTests {
 		}
 
 		void addJob(String key, Task schedule) {
-			Lease lease = new JobLease(key, JobHistoryTests.this.coordinations.of(this.member),
-					new LocalNode(this.member.cluster()));
+			Coordination coordination = JobHistoryTests.this.coordinations.of(this.member);
 			String method = "version" + JobHistoryTests.this.version + ".run";
-			this.jobs.put(key, new GuardedJob(lease));
+			this.jobs.put(key,
+					new GuardedJob(key, new JobsRuntime(new LocalNode(this.member.cluster()), coordination)));
 			ScheduledRuns scheduled = new ScheduledRuns(this.jobs.get(key), method, false, List.of(schedule), this);
 			if (schedule instanceof CronTask cron) {
 				scheduleTrigger(key, scheduled, CronExpression.parse(cron.getExpression()), instant());
-				pollLateRuns(key, scheduled, () -> lease.lastRun(key + "/" + method).orElseThrow());
+				pollLateRuns(key, scheduled, () -> coordination.lastRun(key + "/" + method).orElseThrow());
 			}
 			else {
 				fire(key, scheduled, Instant.EPOCH);

@@ -48,13 +48,13 @@ class ScheduledRunsTests {
 		Member member = new Member(HOURLY, false);
 		assertThat(member.trigger("10:00:00")).isFalse();
 		assertThat(member.catchUp("10:00:01")).isFalse();
-		member.lease.held = true;
+		member.ownership.held = true;
 		assertThat(member.catchUp("10:00:02")).isTrue();
 		assertThat(member.catchUp("10:00:03")).isFalse();
 		assertThat(member.trigger("11:00:00")).isTrue();
 		assertThat(member.job.runCount(Outcome.LATE)).isOne();
 		assertThat(member.job.runCount(Outcome.SKIPPED)).isZero();
-		assertThat(member.lease.permits).hasValue(0);
+		assertThat(member.ownership.openRuns).hasValue(0);
 		assertThat(output).contains("job 'billing' has no owner").contains("work.run of job 'billing' runs late");
 	}
 
@@ -64,9 +64,9 @@ class ScheduledRunsTests {
 		Member third = new Member(ON_THE_HOUR, false);
 		assertThat(second.trigger("10:00:00")).isFalse();
 		assertThat(third.trigger("10:00:07")).isFalse();
-		second.lease.held = true;
+		second.ownership.held = true;
 		assertThat(second.catchUp("10:00:05")).isTrue();
-		third.lease.held = true;
+		third.ownership.held = true;
 		assertThat(third.catchUp("10:00:20")).isFalse();
 		assertThat(third.trigger("11:00:00")).isTrue();
 	}
@@ -78,7 +78,7 @@ class ScheduledRunsTests {
 		assertThat(survivor.trigger("10:00:00")).isFalse();
 		assertThat(survivor.catchUp("10:00:02")).isFalse();
 		Member replacement = new Member(ON_THE_HOUR, skip, time("10:05:00"));
-		replacement.lease.held = true;
+		replacement.ownership.held = true;
 		assertThat(replacement.catchUp("10:05:02")).isEqualTo(!skip);
 		assertThat(replacement.catchUp("10:05:03")).isFalse();
 		assertThat(replacement.job.runCount(Outcome.LATE)).isEqualTo(late);
@@ -89,14 +89,14 @@ class ScheduledRunsTests {
 	@Test
 	void aSharedTriggerDoesNotRunOnAMemberThatWillFireItOrKnowsOfItsRun() {
 		Member slow = new Member(ON_THE_HOUR, false, time("09:30:00"));
-		slow.lease.held = true;
+		slow.ownership.held = true;
 		Member fast = new Member(ON_THE_HOUR, false);
 		assertThat(fast.trigger("10:00:00")).isFalse();
 		assertThat(fast.catchUp("10:00:02")).isFalse();
 		assertThat(slow.catchUp("09:59:50")).isFalse();
 		assertThat(slow.trigger("10:00:00")).isTrue();
 		Member replacement = new Member(ON_THE_HOUR, false, time("10:05:00"));
-		replacement.lease.held = true;
+		replacement.ownership.held = true;
 		assertThat(replacement.catchUp("10:05:02")).isFalse();
 		assertThat(replacement.job.runCount(Outcome.SKIPPED)).isZero();
 	}
@@ -105,24 +105,24 @@ class ScheduledRunsTests {
 	void aNewOwnerWithASlowClockDoesNotRepeatARunEvenIfItRanThePreviousOne() {
 		Member slow = new Member(ON_THE_HOUR, false);
 		Member fast = new Member(ON_THE_HOUR, false);
-		slow.lease.held = true;
-		fast.lease.held = true;
+		slow.ownership.held = true;
+		fast.ownership.held = true;
 		assertThat(slow.trigger("09:00:00")).isTrue();
 		assertThat(fast.trigger("10:00:00")).isTrue();
 		assertThat(slow.trigger("10:00:00")).isFalse();
 		assertThat(slow.trigger("11:00:00")).isTrue();
-		assertThat(slow.lease.permits).hasValue(0);
+		assertThat(slow.ownership.openRuns).hasValue(0);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "10:29:00, false", "10:31:00, true" })
 	void aRunCoversAFixedRateForHalfTheInterval(String start, boolean runs) {
 		Member old = new Member(HOURLY, false);
-		old.lease.held = true;
+		old.ownership.held = true;
 		assertThat(old.trigger("10:00:00")).isTrue();
 		Member replacement = new Member(HOURLY, false);
 		assertThat(replacement.trigger(start)).isFalse();
-		replacement.lease.held = true;
+		replacement.ownership.held = true;
 		assertThat(replacement.catchUp("10:45:00")).isEqualTo(runs);
 	}
 
@@ -130,8 +130,8 @@ class ScheduledRunsTests {
 	@CsvSource({ "10:30:00, false", "10:30:01, true" })
 	void aRunCoversAFixedDelayForHalfTheInterval(String start, boolean runs) {
 		Member member = new Member(new FixedDelayTask(NOTHING, Duration.ofHours(1), Duration.ZERO), false);
-		member.lease.recordRun("billing/work.run", time("10:00:00"));
-		member.lease.held = true;
+		member.ownership.recordRun("billing/work.run", time("10:00:00"));
+		member.ownership.held = true;
 		assertThat(member.trigger(start)).isEqualTo(runs);
 	}
 
@@ -139,18 +139,18 @@ class ScheduledRunsTests {
 	@CsvSource({ "09:00:00, true", "10:00:00, false", "11:00:00, false" })
 	void aRunCoversTheSameAndEarlierCronTriggers(String lastRun, boolean runs) {
 		Member member = new Member(ON_THE_HOUR, false);
-		member.lease.recordRun("billing/work.run", time(lastRun));
-		member.lease.held = true;
+		member.ownership.recordRun("billing/work.run", time(lastRun));
+		member.ownership.held = true;
 		assertThat(member.trigger("10:00:00")).isEqualTo(runs);
 	}
 
 	@Test
 	void aSteadyOwnerRunsEveryTriggerEvenIfItsPredecessorsClockWasAhead() {
 		Member ahead = new Member(HOURLY, false);
-		ahead.lease.held = true;
+		ahead.ownership.held = true;
 		assertThat(ahead.trigger("23:00:00")).isTrue();
 		Member member = new Member(HOURLY, false);
-		member.lease.held = true;
+		member.ownership.held = true;
 		assertThat(member.trigger("10:00:00")).isFalse();
 		assertThat(member.trigger("11:00:00")).isTrue();
 		assertThat(member.trigger("11:00:01")).isTrue();
@@ -162,7 +162,7 @@ class ScheduledRunsTests {
 		for (int hour = 10; hour < 20; hour++) {
 			member.trigger(hour + ":00:00");
 		}
-		member.lease.held = true;
+		member.ownership.held = true;
 		assertThat(member.catchUp("19:59:59")).isTrue();
 		assertThat(member.catchUp("19:59:59")).isFalse();
 		assertThat(member.trigger("20:00:00")).isTrue();
@@ -174,7 +174,7 @@ class ScheduledRunsTests {
 	void aMissedRunIsSkippedAndCountedIfTheAnnotationRequestsIt() {
 		Member member = new Member(ON_THE_HOUR, true);
 		member.trigger("10:00:00");
-		member.lease.held = true;
+		member.ownership.held = true;
 		assertThat(member.catchUp("10:00:05")).isFalse();
 		assertThat(member.job.runCount(Outcome.SKIPPED)).isOne();
 		assertThat(member.trigger("11:00:00")).isTrue();
@@ -184,10 +184,10 @@ class ScheduledRunsTests {
 	void aTriggerThatFiresEarlyAfterAClockCorrectionStillRuns() {
 		Member member = new Member(ON_THE_HOUR, false);
 		member.trigger("10:00:00");
-		member.lease.held = true;
+		member.ownership.held = true;
 		assertThat(member.catchUp("10:00:02")).isTrue();
 		assertThat(member.trigger("10:59:58")).isTrue();
-		assertThat(member.lease.lastRun("billing/work.run")).contains(time("11:00:00"));
+		assertThat(member.ownership.lastRun("billing/work.run")).contains(time("11:00:00"));
 	}
 
 	@Test
@@ -208,9 +208,9 @@ class ScheduledRunsTests {
 	@CsvSource({ "1, false", "2, true" })
 	void theOnlyScheduledMethodOfAJobCanBeRenamed(int methods, boolean runs) {
 		Member old = new Member(HOURLY, false);
-		old.lease.held = true;
+		old.ownership.held = true;
 		assertThat(old.trigger("10:00:00")).isTrue();
-		GuardedJob job = new GuardedJob(old.lease);
+		GuardedJob job = new GuardedJob("billing", old.ownership.runtime);
 		List<ScheduledRuns> renamed = IntStream.range(0, methods)
 			.mapToObj((i) -> new ScheduledRuns(job, "renamed.run" + i, false, List.of(HOURLY), old))
 			.toList();
@@ -221,8 +221,8 @@ class ScheduledRunsTests {
 	void triggersThatAnotherMemberRanAreNotCountedAsSkipped() {
 		Member cutOff = new Member(ON_THE_HOUR, false);
 		List.of("10:00:00", "11:00:00", "12:00:00").forEach(cutOff::trigger);
-		cutOff.lease.recordRun("billing/work.run", time("11:00:00"));
-		cutOff.lease.held = true;
+		cutOff.ownership.recordRun("billing/work.run", time("11:00:00"));
+		cutOff.ownership.held = true;
 		assertThat(cutOff.catchUp("12:00:05")).isTrue();
 		assertThat(cutOff.job.runCount(Outcome.SKIPPED)).isZero();
 	}
@@ -239,21 +239,10 @@ class ScheduledRunsTests {
 	}
 
 	@Test
-	void aNewLeaderWaitsForTheRecordsOfItsPeers() {
-		Member member = new Member(HOURLY, false);
-		member.lease.held = true;
-		member.lease.caughtUp = false;
-		assertThat(member.trigger("10:00:00")).isFalse();
-		assertThat(member.catchUp("10:00:01")).isFalse();
-		member.lease.caughtUp = true;
-		assertThat(member.catchUp("10:00:02")).isTrue();
-	}
-
-	@Test
 	void aTriggerWaitsForALateRun() {
 		Member member = new Member(ON_THE_HOUR, false);
 		member.trigger("10:00:00");
-		member.lease.held = true;
+		member.ownership.held = true;
 		Runnable end = Objects.requireNonNull(member.runs.tryBeginLateRun());
 		AtomicBoolean ran = new AtomicBoolean();
 		Thread scheduler = new Thread(() -> ran.set(member.trigger("11:00:00")));
@@ -280,9 +269,9 @@ class ScheduledRunsTests {
 
 	private final class Member extends Clock {
 
-		private final TestLease lease = new TestLease("billing", ScheduledRunsTests.this.history);
+		private final TestOwnership ownership = new TestOwnership("billing", ScheduledRunsTests.this.history);
 
-		private final GuardedJob job = new GuardedJob(this.lease);
+		private final GuardedJob job = new GuardedJob("billing", this.ownership.runtime);
 
 		private final ScheduledRuns runs;
 
