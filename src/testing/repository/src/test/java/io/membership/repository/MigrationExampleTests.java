@@ -37,7 +37,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-/** Runs the examples of the guide to migrating from Hazelcast or JGroups in a cluster. */
+/**
+ * Runs the examples of the guide to migrating from Hazelcast or JGroups in a cluster,
+ * including the coordinator that it links to.
+ */
 @Tag("checks")
 class MigrationExampleTests {
 
@@ -50,9 +53,11 @@ class MigrationExampleTests {
 
 	@Test
 	void aNewMemberFetchesLargeStateAndFindsTheOldestMember(@TempDir Path classes) throws Exception {
-		DocumentExamples.compile(
-				DocumentExamples.all().stream().filter((example) -> example.getName().contains("hazelcast")).toList(),
-				classes);
+		DocumentExamples.compile(DocumentExamples.all()
+			.stream()
+			.filter((example) -> example.getName().contains("hazelcast")
+					|| example.getName().endsWith("/Coordinator.java"))
+			.toList(), classes);
 		try (URLClassLoader loader = new URLClassLoader(new URL[] { classes.toUri().toURL() },
 				getClass().getClassLoader())) {
 			ApplicationContext old = start("old", "", loader);

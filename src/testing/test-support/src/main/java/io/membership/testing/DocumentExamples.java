@@ -18,8 +18,8 @@ import javax.tools.ToolProvider;
 
 /**
  * The Java examples in the README and the user guide. Each is a complete source file, so
- * that a reader can paste it. The tests in {@code testing.md} are left to the modules
- * that the page describes.
+ * that a reader can paste it. The tests in {@code testing.md} are left to the module that
+ * this page describes.
  */
 public final class DocumentExamples {
 
