@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,7 @@ import tools.jackson.databind.module.SimpleModule;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -64,11 +67,16 @@ public final class JacksonPayloadCodec implements PayloadCodec, AopInfrastructur
 			String property = StringUtils.uncapitalizeAsProperty(suffix);
 			Method getter = ReflectionUtils.findMethod(owner, "get" + suffix);
 			JsonDeserialize reader = owner.getAnnotation(JsonDeserialize.class);
+			JsonIgnoreProperties ignored = AnnotationUtils.findAnnotation(owner, JsonIgnoreProperties.class);
+			JsonIncludeProperties included = AnnotationUtils.findAnnotation(owner, JsonIncludeProperties.class);
 			Constructor<?> unary = ClassUtils.getConstructorIfAvailable(owner, field.getRawType());
-			// If a field, another value's getter, the builder or a constructor's only
-			// parameter has the name without "is", renaming would lose a value or fail.
+			// If a field, another value's getter, an annotation, the builder or a
+			// constructor's only parameter has the name without "is", renaming would
+			// lose a value, send an ignored one, or fail.
 			boolean taken = ReflectionUtils.findField(owner, property) != null
 					|| (getter != null && !ClassUtils.isAssignable(Boolean.class, getter.getReturnType()))
+					|| (ignored != null && List.of(ignored.value()).contains(property))
+					|| (included != null && List.of(included.value()).contains(property))
 					|| (reader != null && ReflectionUtils.findField(reader.builder(), property) != null)
 					|| (unary != null && unary.getParameters()[0].getName().equals(property));
 			return (!taken && ClassUtils.isAssignable(Boolean.class, field.getRawType())) ? new PropertyName(property)

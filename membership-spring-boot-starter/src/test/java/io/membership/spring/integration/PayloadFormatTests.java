@@ -14,6 +14,8 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -48,6 +50,12 @@ class PayloadFormatTests {
 		.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.profile=local",
 				"membership.node-name=self")
 		.withBean(Rooms.class);
+
+	@Test
+	void anAnnotationCanNameAFlagAfterItsGetter() {
+		assertThat(new JacksonPayloadCodec().encode(new FilteredFlags())).asString().isEqualTo("{\"active\":true}");
+		assertThat(new JacksonPayloadCodec().encode(new IgnoredFlag())).asString().isEqualTo("{}");
+	}
 
 	@Test
 	void fieldsCanBeAddedAndRemovedWhateverTheSettingsOfTheApplicationsMapper() {
@@ -307,6 +315,28 @@ class PayloadFormatTests {
 		List<Room> locked(List<Room> rooms) {
 			this.calls.incrementAndGet();
 			return rooms.stream().filter(Room::locked).toList();
+		}
+
+	}
+
+	@JsonIncludeProperties("active")
+	static class FilteredFlags {
+
+		private boolean isActive = true;
+
+		public boolean isActive() {
+			return this.isActive;
+		}
+
+	}
+
+	@JsonIgnoreProperties("active")
+	static class IgnoredFlag {
+
+		private boolean isActive = true;
+
+		public boolean isActive() {
+			return this.isActive;
 		}
 
 	}
