@@ -61,21 +61,16 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 	public ExtensionHandler start(ExtensionHost context) {
 		OpenChannels started = new OpenChannels(context, this.topicMetrics);
 		this.openChannels = started;
-		announceSupport(context);
-		return started;
-	}
-
-	/** Sets the tag before a channel is open, so that it is part of the member's join. */
-	private static void announceSupport(ExtensionHost context) {
 		try {
+			// Set the tag before a channel is open, so that it is part of the join.
 			context.channelSupport().checkTagFits();
+			context.channelSupport().setTagRequired(true);
+			context.nodeContext().runtime().execute(context.channelSupport()::announceTagChange);
 		}
 		catch (IllegalStateException | ConfigException ex) {
 			// Only an open channel requires the tag, and opening one reports this error.
-			return;
 		}
-		context.channelSupport().setTagRequired(true);
-		context.nodeContext().runtime().execute(context.channelSupport()::announceTagChange);
+		return started;
 	}
 
 	static DefaultChannels of(Membership membership) {

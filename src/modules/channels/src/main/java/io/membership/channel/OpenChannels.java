@@ -120,6 +120,12 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	@Override
 	public void onMemberChanged(ClusterMember member, boolean known) {
+		// A Serf agent relays a member's tags, but drops its capabilities, and topics
+		// skip such a member. It answers this alive message with its complete one.
+		if (isPeerWithChannels(member) && MemberDetails.of(member).hasRunId()
+				&& !this.host.isSupportedBy(member.name())) {
+			this.host.sendLocalAliveTo(member.name());
+		}
 		if (known && member.name().equals(this.localName)) {
 			this.channelSupport.announceTagChange();
 		}
