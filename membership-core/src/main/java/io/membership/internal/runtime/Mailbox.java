@@ -350,7 +350,7 @@ public final class Mailbox<E> {
 			this.receiver.accept(event);
 		}
 		catch (Throwable ex) {
-			this.metrics.recordFailure(ex);
+			this.metrics.recordFailure();
 			logger.warn("The listener {} has thrown an exception", this.name, SafeText.printable(ex));
 		}
 		// an interrupt concerns only the call that it has reached

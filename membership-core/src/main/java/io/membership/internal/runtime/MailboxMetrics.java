@@ -3,8 +3,6 @@ package io.membership.internal.runtime;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Metrics of all mailboxes of one member: pending, delivered, merged and dropped events.
  * Counters are monotonic. Every method may be called from any thread and never blocks.
@@ -20,8 +18,6 @@ public final class MailboxMetrics {
 	private final AtomicLong dropped = new AtomicLong();
 
 	private final AtomicLong errors = new AtomicLong();
-
-	private volatile @Nullable Throwable lastFailure;
 
 	/**
 	 * Returns the number of events that wait for a receiver. An event that waits for two
@@ -57,21 +53,9 @@ public final class MailboxMetrics {
 		return this.errors.get();
 	}
 
-	/**
-	 * Returns the latest exception that a receiver has thrown.
-	 * @return the exception, or {@code null} if there was none
-	 */
-	public @Nullable Throwable lastFailure() {
-		return this.lastFailure;
-	}
-
-	/**
-	 * Counts an exception that application code has thrown outside a mailbox.
-	 * @param failure the exception
-	 */
-	public void recordFailure(Throwable failure) {
+	/** Counts an exception that application code has thrown. */
+	public void recordFailure() {
 		this.errors.incrementAndGet();
-		this.lastFailure = failure;
 	}
 
 	void adjustDepth(int change) {

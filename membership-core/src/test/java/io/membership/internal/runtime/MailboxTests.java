@@ -277,7 +277,6 @@ class MailboxTests {
 		assertThat(this.received).containsExactly("x");
 		assertThat(this.figures.errors()).isOne();
 		assertThat(this.figures.delivered()).isEqualTo(2);
-		assertThat(this.figures.lastFailure()).hasMessageContaining("provoked");
 	}
 
 	@Test

@@ -80,7 +80,7 @@ public abstract class ContextSubscriber
 			publishOrThrow(event);
 		}
 		catch (Throwable ex) {
-			node.memberlist().metrics().listenerMetrics().recordFailure(ex);
+			node.memberlist().metrics().listenerMetrics().recordFailure();
 			logger.warn("A listener of {} has failed", event, SafeText.printable(ex));
 		}
 		// an interrupt must not reach the next event of the same batch

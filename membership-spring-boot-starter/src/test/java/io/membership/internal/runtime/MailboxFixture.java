@@ -10,7 +10,7 @@ public final class MailboxFixture {
 	public static void countEverything(MailboxMetrics figures) {
 		figures.recordDelivered(1);
 		figures.recordMerged(1);
-		figures.recordFailure(new IllegalStateException("counted"));
+		figures.recordFailure();
 	}
 
 }

@@ -212,7 +212,7 @@ public final class DelegateDispatcher {
 			if (notice instanceof Notice.Change) {
 				throw ex;
 			}
-			this.context.metrics().listenerMetrics().recordFailure(ex);
+			this.context.metrics().listenerMetrics().recordFailure();
 			logger.error("The Serf protocol layer failed to handle a gossip notification", ex);
 		}
 	}

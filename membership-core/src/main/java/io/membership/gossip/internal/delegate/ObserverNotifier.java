@@ -43,7 +43,7 @@ final class ObserverNotifier {
 			call.run();
 		}
 		catch (RuntimeException | Error ex) {
-			context.metrics().listenerMetrics().recordFailure(ex);
+			context.metrics().listenerMetrics().recordFailure();
 			throw ex;
 		}
 	}

@@ -48,7 +48,7 @@ public final class VetoRunner {
 			return delegateCall.get();
 		}
 		catch (Throwable ex) {
-			this.context.metrics().listenerMetrics().recordFailure(ex);
+			this.context.metrics().listenerMetrics().recordFailure();
 			logger.warn("A merge or alive delegate has thrown an exception, which counts as a veto",
 					SafeText.printable(ex));
 			return "the delegate failed: " + ex.getClass().getName();

@@ -118,7 +118,7 @@ public final class LocalState {
 					state.length, MAX_USER_STATE_BYTES, describeStateSentOnFailure());
 		}
 		catch (Throwable ex) {
-			this.context.metrics().listenerMetrics().recordFailure(ex);
+			this.context.metrics().listenerMetrics().recordFailure();
 			logger.warn("UserDelegate.localState has thrown an exception; {} is sent", describeStateSentOnFailure(),
 					SafeText.printable(ex));
 		}

@@ -208,7 +208,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 
 	private static void reportHandlerFailure(HandlerMethod method, InternalCluster cluster, String name,
 			Throwable failure) {
-		cluster.metrics().listeners().recordFailure(failure);
+		cluster.metrics().listeners().recordFailure();
 		logger.warn("The handler {} failed to process the event or query '{}'", method, SafeText.of(name),
 				SafeText.printable(failure));
 	}

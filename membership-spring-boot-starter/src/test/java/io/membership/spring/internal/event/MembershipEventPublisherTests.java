@@ -197,7 +197,6 @@ class MembershipEventPublisherTests {
 		delivered(2);
 		assertThat(this.received).hasExactlyElementsOfTypes(MemberSuspectedEvent.class, MemberRecoveredEvent.class);
 		assertThat(this.memberlist.metrics().listenerMetrics().errors()).isOne();
-		assertThat(this.memberlist.metrics().listenerMetrics().lastFailure()).hasMessage("of the application");
 	}
 
 	@Test

@@ -315,7 +315,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			}
 			catch (WireException | RuntimeException | LinkageError ex) {
 				onMessagesLost(member, 1);
-				this.internalCluster.metrics().listeners().recordFailure(ex);
+				this.internalCluster.metrics().listeners().recordFailure();
 				if (this.decodeWarningRateLimit.tryAcquire(this.internalCluster.runtime().nanoTime())) {
 					logger.warn("Cannot decode a remote event from '{}' ({} similar warnings suppressed)",
 							SafeText.of(member), this.decodeWarningRateLimit.takeSuppressed(), ex);
