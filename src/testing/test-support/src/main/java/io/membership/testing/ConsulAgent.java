@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A real Consul server or client agent of a {@link ConsulCluster}. */
 public final class ConsulAgent extends ServerProcess {
 
-	private final @Nullable ConsulAgent server;
+	private final List<ConsulAgent> seeds;
+
+	private final int serverCount;
 
 	private final boolean aclsEnabled;
 
@@ -33,11 +34,14 @@ public final class ConsulAgent extends ServerProcess {
 
 	private int dataFolderIndex;
 
-	/** Creates a client agent of a server, or a server if that is {@code null}. */
-	ConsulAgent(Path folder, @Nullable ConsulAgent server, boolean aclsEnabled, String httpHost,
+	/**
+	 * Creates the next server, or a client agent if the seeds are already all servers.
+	 */
+	ConsulAgent(Path folder, List<ConsulAgent> seeds, int serverCount, boolean aclsEnabled, String httpHost,
 			UnaryOperator<List<String>> commandWrapper) {
-		super(folder, (server != null) ? "consul-agent" : "consul-server");
-		this.server = server;
+		super(folder, (seeds.size() < serverCount) ? "consul-server-" + (seeds.size() + 1) : "consul-agent");
+		this.seeds = List.copyOf(seeds);
+		this.serverCount = serverCount;
 		this.aclsEnabled = aclsEnabled;
 		this.httpHost = httpHost;
 		this.commandWrapper = commandWrapper;
@@ -47,7 +51,7 @@ public final class ConsulAgent extends ServerProcess {
 	protected List<String> command() {
 		Map<String, Object> config = new LinkedHashMap<>();
 		config.put("node_name", name());
-		config.put("node_id", new UUID(1, (this.server != null) ? 2 : 1).toString());
+		config.put("node_id", new UUID(1, this.seeds.size() + 1L).toString());
 		config.put("data_dir", file("data-" + this.dataFolderIndex).toString());
 		config.put("bind_addr", "127.0.0.1");
 		config.put("client_addr", this.httpHost);
@@ -57,13 +61,13 @@ public final class ConsulAgent extends ServerProcess {
 		config.put("performance", Map.of("raft_multiplier", 1, "rpc_hold_timeout", "1s"));
 		// an overloaded machine must not make the agents declare each other failed
 		config.put("gossip_lan", Map.of("probe_interval", "10m", "probe_timeout", "1m"));
-		if (this.server != null) {
-			config.put("retry_join", List.of("127.0.0.1:" + this.server.gossipPort));
+		if (!this.seeds.isEmpty()) {
+			config.put("retry_join", this.seeds.stream().map((seed) -> "127.0.0.1:" + seed.gossipPort).toList());
 			config.put("retry_interval", "1s");
 		}
-		else {
+		if (isServer()) {
 			config.put("server", true);
-			config.put("bootstrap", true);
+			config.put("bootstrap_expect", this.serverCount);
 		}
 		if (this.aclsEnabled) {
 			config.put("primary_datacenter", "dc1");
@@ -79,8 +83,21 @@ public final class ConsulAgent extends ServerProcess {
 		}
 	}
 
+	private boolean isServer() {
+		return this.seeds.size() < this.serverCount;
+	}
+
+	/** Returns whether this server is running and considers itself the leader. */
+	public boolean isLeader() {
+		return isRunning() && run("info").output().contains("leader = true");
+	}
+
 	@Override
 	protected boolean isReady() {
+		if (isServer() && this.serverCount > 1) {
+			// there is no catalog until the other servers have started
+			return run("members").isSuccess();
+		}
 		ProgramResult nodes = run("catalog", "nodes");
 		return nodes.isSuccess() && nodes.output().contains(name());
 	}

@@ -2,6 +2,7 @@ package io.membership.testing;
 
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -14,22 +15,25 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A real Consul server and a client agent. Annotate the test with
+ * One or more real Consul servers and a client agent. Annotate the test with
  * {@code @RequiresProgram("consul")}, and share one cluster among the tests of a class.
  */
 public final class ConsulCluster implements AutoCloseable {
 
 	static final String MANAGEMENT_TOKEN = "00000000-0000-0000-0000-00000000c0de";
 
-	private final ConsulAgent server;
+	private final List<ConsulAgent> servers = new ArrayList<>();
 
 	private final ConsulAgent agent;
 
-	private ConsulCluster(Path folder, boolean acls, String address, UnaryOperator<List<String>> onHost) {
-		this.server = new ConsulAgent(folder, null, acls, address, onHost);
-		this.agent = new ConsulAgent(folder, this.server, acls, address, onHost);
+	private ConsulCluster(Path folder, int serverCount, boolean acls, String address,
+			UnaryOperator<List<String>> onHost) {
+		while (this.servers.size() < serverCount) {
+			this.servers.add(new ConsulAgent(folder, this.servers, serverCount, acls, address, onHost));
+		}
+		this.agent = new ConsulAgent(folder, this.servers, serverCount, acls, address, onHost);
 		try {
-			this.server.start();
+			this.servers.forEach(ConsulAgent::start);
 			this.agent.start();
 		}
 		catch (RuntimeException | AssertionError ex) {
@@ -44,7 +48,17 @@ public final class ConsulCluster implements AutoCloseable {
 	 * @return the running cluster
 	 */
 	public static ConsulCluster start(Path folder) {
-		return new ConsulCluster(folder, false, "127.0.0.1", UnaryOperator.identity());
+		return start(folder, 1);
+	}
+
+	/**
+	 * Starts a cluster on loopback, and waits until its servers have elected a leader.
+	 * @param folder an empty folder for its files
+	 * @param serverCount the number of servers
+	 * @return the running cluster
+	 */
+	public static ConsulCluster start(Path folder, int serverCount) {
+		return new ConsulCluster(folder, serverCount, false, "127.0.0.1", UnaryOperator.identity());
 	}
 
 	/**
@@ -53,7 +67,7 @@ public final class ConsulCluster implements AutoCloseable {
 	 * @return the running cluster
 	 */
 	public static ConsulCluster startWithAcls(Path folder) {
-		return new ConsulCluster(folder, true, "127.0.0.1", UnaryOperator.identity());
+		return new ConsulCluster(folder, 1, true, "127.0.0.1", UnaryOperator.identity());
 	}
 
 	/**
@@ -65,12 +79,17 @@ public final class ConsulCluster implements AutoCloseable {
 	 * @return the running cluster
 	 */
 	public static ConsulCluster startOn(Path folder, VirtualHost host, String address) {
-		return new ConsulCluster(folder, false, address, host::command);
+		return new ConsulCluster(folder, 1, false, address, host::command);
 	}
 
-	/** Returns the server. */
+	/** Returns the first server. */
 	public ConsulAgent server() {
-		return this.server;
+		return this.servers.get(0);
+	}
+
+	/** Returns all servers, including those that have been killed. */
+	public List<ConsulAgent> servers() {
+		return List.copyOf(this.servers);
 	}
 
 	/** Returns the client agent, which applications use. */
@@ -118,7 +137,7 @@ public final class ConsulCluster implements AutoCloseable {
 	@Override
 	public void close() {
 		this.agent.close();
-		this.server.close();
+		this.servers.forEach(ConsulAgent::close);
 	}
 
 }
