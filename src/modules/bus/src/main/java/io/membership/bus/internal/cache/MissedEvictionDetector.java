@@ -153,7 +153,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 	 * ID arrives. An earlier notice would be lost, like the evictions in between.
 	 */
 	private void sendPendingNotices() {
-		for (String name : this.pendingNotices) {
+		for (String name : List.copyOf(this.pendingNotices)) {
 			if (!lacksRunId(name) && this.pendingNotices.remove(name)) {
 				this.caches.sendEvictionsMissedNotice(name);
 			}
