@@ -28,7 +28,7 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: "orders"
+  name: orders-member
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow
@@ -73,12 +73,14 @@ spec:
     matchLabels:
       app.kubernetes.io/name: "orders"
       app.kubernetes.io/instance: "orders"
+      app.kubernetes.io/component: member
   strategy:
     rollingUpdate:
       maxUnavailable: 0
   template:
     metadata:
       labels:
+        app.kubernetes.io/component: member
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: orders
         membership.io/cluster: orders
@@ -102,6 +104,7 @@ spec:
             matchLabels:
               app.kubernetes.io/name: "orders"
               app.kubernetes.io/instance: "orders"
+              app.kubernetes.io/component: member
           matchLabelKeys: [pod-template-hash]
         - topologyKey: "topology.kubernetes.io/zone"
           maxSkew: 1
@@ -110,6 +113,7 @@ spec:
             matchLabels:
               app.kubernetes.io/name: "orders"
               app.kubernetes.io/instance: "orders"
+              app.kubernetes.io/component: member
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: application

@@ -1,4 +1,5 @@
-{{- $selector := include "membership.releaseSelector" . }}
+{{- /* A selector is immutable, so removing a label would break the upgrade of existing releases. */}}
+{{- $selector := printf "%s\napp.kubernetes.io/component: member" (include "membership.releaseSelector" .) }}
 {{- $labels := merge (fromYaml $selector) (include "membership.clusterSelector" . | fromYaml) (.Values.podLabels | default dict) }}
 {{- $ports := include "membership.ports" . | fromJson }}
 {{- $probed := hasKey $ports "management" | ternary "management" "http" }}

@@ -95,7 +95,7 @@ class HelmChartTests {
 		assertThat(get("deployment/orders").at("/spec/strategy/rollingUpdate/maxUnavailable")).hasToString("0");
 		assertThat(pod.at("/spec/topologySpreadConstraints").findValuesAsString("topologyKey"))
 			.containsExactly("kubernetes.io/hostname", "topology.kubernetes.io/zone");
-		assertThat(selected("pdb/orders", "/spec/selector/matchLabels")).isEqualTo(names(pods));
+		assertThat(selected("pdb/orders-member", "/spec/selector/matchLabels")).isEqualTo(names(pods));
 	}
 
 	@Test

@@ -62,7 +62,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
-/** The guard in a plain application context, with a ownership that the test controls. */
+/** The guard in a plain application context, with ownership that the test controls. */
 @ExtendWith(OutputCaptureExtension.class)
 class GuardTests {
 
