@@ -41,7 +41,7 @@ import io.membership.gossip.internal.state.Awareness;
 import io.membership.gossip.internal.state.FailureDeclarer;
 import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.state.NameClaims;
-import io.membership.gossip.internal.state.NameOwnerCheck;
+import io.membership.gossip.internal.state.NameHolderCheck;
 import io.membership.gossip.internal.state.PushPullRequests;
 import io.membership.gossip.internal.state.Reachability;
 import io.membership.gossip.internal.state.StateMachine;
@@ -119,7 +119,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 
 	final Pinger pinger;
 
-	final NameOwnerCheck nameOwnerCheck;
+	final NameHolderCheck nameHolderCheck;
 
 	final NameClaims nameClaims;
 
@@ -208,14 +208,14 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 		this.acks = new AckHandlers(0);
 		this.pinger = new Pinger(this.context, localAddress, this.table, this.acks, this.sender,
 				this.delegateDispatcher);
-		this.nameOwnerCheck = new NameOwnerCheck(this.context, this.pinger,
+		this.nameHolderCheck = new NameHolderCheck(this.context, this.pinger,
 				new Streams(transport.attachedView(), frames, metrics));
 		Awareness awareness = new Awareness(config.probe().awarenessMaxMultiplier(), metrics);
 		SuspicionLimiter limiter = new SuspicionLimiter(config.suspicion().accusationShare());
 		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, awareness, this.pinger, this, this);
 		this.stateRepair = new StateRepair(this.context, this.table, this.sender);
 		this.nameClaims = new NameClaims(this.context, this.table, this.pinger, this.stateRepair,
-				this.delegateDispatcher, this.nameOwnerCheck, this, this);
+				this.delegateDispatcher, this.nameHolderCheck, this, this);
 		this.lostMembers = new LostMembers(this.context, this.table);
 		Transitions transitions = new Transitions(this.context, localAddress, this.table, suspicions, this.nameClaims,
 				this.lostMembers, this.delegateDispatcher);

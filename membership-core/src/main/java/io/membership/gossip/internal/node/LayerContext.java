@@ -15,7 +15,7 @@ import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.context.PauseDetector;
 import io.membership.gossip.internal.send.BroadcastQueues;
-import io.membership.gossip.internal.state.NameOwnerCheck;
+import io.membership.gossip.internal.state.NameHolderCheck;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.MemoryBudget;
@@ -146,8 +146,8 @@ public final class LayerContext {
 	 * @param answer called on the event loop: whether the node is alive and uses the name
 	 */
 	public void checkLocalNameInUseAt(InetSocketAddress address, Consumer<Boolean> answer) {
-		this.parts.nameOwnerCheck.checkOwner(this.parts.context.name(), address,
-				(lives) -> answer.accept(lives == NameOwnerCheck.Answer.YES));
+		this.parts.nameHolderCheck.checkHolder(this.parts.context.name(), address,
+				(lives) -> answer.accept(lives == NameHolderCheck.Answer.YES));
 	}
 
 	/** Returns the run ID of a member, or 0 if it is unknown. */

@@ -93,7 +93,7 @@ public final class StateRepair {
 	 * Forces the new holder of a name to raise its incarnation above the former holder's.
 	 * Until it does, this member ignores suspicions about it, even valid ones.
 	 */
-	public void forceIncarnationAboveFormerOwner(NodeRecord node) {
+	public void forceIncarnationAboveFormerHolder(NodeRecord node) {
 		long former = (node.formerHolder() != null) ? node.formerHolder().incarnation() : -1;
 		if (node.incarnation() <= former && !Incarnations.isReserved(former)) {
 			sendToNode(node, new Message.Suspect(former, node.name, this.context.name()));

@@ -86,7 +86,7 @@ public final class AliveGate {
 	/** Applies a suspect message, unless it is about a former holder of the name. */
 	public void onSuspect(Message.Suspect suspect) {
 		runAfterPendingMessages(suspect.node(), () -> {
-			if (!this.stateMachine.isIncarnationOfFormerOwner(suspect.node(), suspect.incarnation())) {
+			if (!this.stateMachine.isIncarnationOfFormerHolder(suspect.node(), suspect.incarnation())) {
 				this.stateMachine.onSuspect(suspect);
 			}
 		});
@@ -95,7 +95,7 @@ public final class AliveGate {
 	/** Applies a dead message, unless it is about a former holder of the name. */
 	public void onDead(Message.Dead dead) {
 		runAfterPendingMessages(dead.node(), () -> {
-			if (!this.stateMachine.isIncarnationOfFormerOwner(dead.node(), dead.incarnation())) {
+			if (!this.stateMachine.isIncarnationOfFormerHolder(dead.node(), dead.incarnation())) {
 				this.stateMachine.onDead(dead);
 			}
 		});

@@ -48,7 +48,7 @@ public final class NameClaims {
 
 	private final DelegateDispatcher delegateDispatcher;
 
-	private final NameOwnerCheck ownerCheck;
+	private final NameHolderCheck holderCheck;
 
 	private final FailureDeclarer failureDeclarer;
 
@@ -56,7 +56,7 @@ public final class NameClaims {
 
 	private final Set<NodeRecord> pendingHolderPings = new HashSet<>();
 
-	private final Set<NodeRecord> pendingOwnerChecks = new HashSet<>();
+	private final Set<NodeRecord> pendingHolderChecks = new HashSet<>();
 
 	private final Set<NodeRecord> scheduledGrants = new HashSet<>();
 
@@ -64,14 +64,14 @@ public final class NameClaims {
 	private @Nullable NodeRecord holderBeingReplaced;
 
 	public NameClaims(NodeContext context, MemberTable table, Pinger pinger, StateRepair stateRepair,
-			DelegateDispatcher delegateDispatcher, NameOwnerCheck ownerCheck, FailureDeclarer failureDeclarer,
+			DelegateDispatcher delegateDispatcher, NameHolderCheck holderCheck, FailureDeclarer failureDeclarer,
 			ClaimHandler claimHandler) {
 		this.context = context;
 		this.table = table;
 		this.pinger = pinger;
 		this.stateRepair = stateRepair;
 		this.delegateDispatcher = delegateDispatcher;
-		this.ownerCheck = ownerCheck;
+		this.holderCheck = holderCheck;
 		this.failureDeclarer = failureDeclarer;
 		this.claimHandler = claimHandler;
 	}
@@ -173,18 +173,18 @@ public final class NameClaims {
 	}
 
 	private void releaseNameIfHolderGone(NodeRecord node) {
-		if (reclaimDelayNanos() == 0 || !node.supportsTcpPing() || !this.pendingOwnerChecks.add(node)) {
+		if (reclaimDelayNanos() == 0 || !node.supportsTcpPing() || !this.pendingHolderChecks.add(node)) {
 			return;
 		}
 		InetSocketAddress known = node.address();
 		this.pinger.ping(node, (answered) -> {
 			if (answered) {
-				this.pendingOwnerChecks.remove(node);
+				this.pendingHolderChecks.remove(node);
 				return;
 			}
-			this.ownerCheck.checkOwner(node.name, known, (answer) -> {
-				this.pendingOwnerChecks.remove(node);
-				if (answer == NameOwnerCheck.Answer.NO && this.table.get(node.name) == node && node.isAt(known)) {
+			this.holderCheck.checkHolder(node.name, known, (answer) -> {
+				this.pendingHolderChecks.remove(node);
+				if (answer == NameHolderCheck.Answer.NO && this.table.get(node.name) == node && node.isAt(known)) {
 					onAddressVacated(node);
 				}
 			});

@@ -142,7 +142,7 @@ class NameConflictTests extends ClusterScenario {
 	}
 
 	@Test
-	void theOwnerOfANameIsNotifiedOfTheConflictAndStays() {
+	void theHolderOfANameIsNotifiedOfTheConflictAndStays() {
 		form(4);
 		SimulatedMember intruder = start("n2",
 				(config) -> config.withMembers((members) -> members.withNameConflictResolution(false)));

@@ -170,7 +170,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void anAccusationOfTheFormerOwnerOfANameDoesNotHarmTheNewOwner() {
+	void anAccusationOfTheFormerHolderOfANameDoesNotHarmTheNewHolder() {
 		this.b.tell(this.a, this.b.dead("b", 5));
 		this.b.acks = false;
 		ScriptedPeer returned = new ScriptedPeer(this.cluster, "b");
@@ -183,7 +183,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void anAccusationOfTheNewOwnerOfANameCounts() {
+	void anAccusationOfTheNewHolderOfANameCounts() {
 		this.b.tell(this.a, this.b.dead("b", 5));
 		this.b.acks = false;
 		SimulatedMember moved = this.cluster.start("b");
@@ -198,7 +198,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
-	void aNewOwnerThatHasNotSupersededTheFormerOneIsAskedAgainAtItsNextPing() {
+	void aNewHolderThatHasNotSupersededTheFormerOneIsAskedAgainAtItsNextPing() {
 		this.b.tell(this.a, this.b.dead("b", 5));
 		this.b.acks = false;
 		ScriptedPeer moved = new ScriptedPeer(this.cluster, "b");

@@ -42,7 +42,7 @@ class NameReclaimTests {
 	}
 
 	@Test
-	void aClaimMadeOnlyOnceBeforeTheOldOwnerWasDeclaredDeadIsHonored() {
+	void aClaimMadeOnlyOnceBeforeTheOldHolderWasDeclaredDeadIsHonored() {
 		SimulatedCluster quiet = Memberlists.cluster(22, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
@@ -62,20 +62,20 @@ class NameReclaimTests {
 	}
 
 	@Test
-	void aNameDoesNotMoveWhileItsOwnerAnswersRegardlessOfGossip() {
+	void aNameDoesNotMoveWhileItsHolderAnswersRegardlessOfGossip() {
 		SimulatedCluster quiet = Memberlists.cluster(25, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer.joined(quiet, "witness", a);
-		ScriptedPeer owner = ScriptedPeer.joined(quiet, "b", a);
+		ScriptedPeer holder = ScriptedPeer.joined(quiet, "b", a);
 		ScriptedPeer thief = new ScriptedPeer(quiet, "b");
 		thief.tell(a, new Message.Dead(1, "b", "b"));
 		for (int second = 0; second < 60; second++) {
 			thief.tell(a, thief.alive(9));
 			quiet.advance(Duration.ofSeconds(1));
-			assertThat(a.memberlist().gossipMember("b").orElseThrow().address()).isEqualTo(owner.address);
+			assertThat(a.memberlist().gossipMember("b").orElseThrow().address()).isEqualTo(holder.address);
 		}
 		// and it is told what is said of it
-		assertThat(owner.heard(Message.Dead.class)).contains(new Message.Dead(1, "b", "b"));
+		assertThat(holder.heard(Message.Dead.class)).contains(new Message.Dead(1, "b", "b"));
 	}
 
 	@Test
@@ -83,11 +83,11 @@ class NameReclaimTests {
 		SimulatedCluster quiet = Memberlists.cluster(26, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
-		ScriptedPeer owner = ScriptedPeer.joined(quiet, "b", a);
+		ScriptedPeer holder = ScriptedPeer.joined(quiet, "b", a);
 		ScriptedPeer former = new ScriptedPeer(quiet, "b");
 		former.acks = false;
 		former.tell(a, former.alive(1));
-		owner.acks = false;
+		holder.acks = false;
 		witness.tell(a, witness.dead("b", 1));
 		quiet.advance(Duration.ofMinutes(3));
 		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.FAILED);
@@ -108,18 +108,18 @@ class NameReclaimTests {
 	}
 
 	@Test
-	void anOwnerThatReturnsInTimeKeepsItsName() {
+	void aHolderThatReturnsInTimeKeepsItsName() {
 		SimulatedCluster quiet = Memberlists.cluster(24, Memberlists::unassisted);
 		SimulatedMember a = quiet.start("a");
 		ScriptedPeer witness = ScriptedPeer.joined(quiet, "witness", a);
-		ScriptedPeer owner = ScriptedPeer.joined(quiet, "b", a);
+		ScriptedPeer holder = ScriptedPeer.joined(quiet, "b", a);
 		ScriptedPeer thief = new ScriptedPeer(quiet, "b");
 		witness.tell(a, witness.dead("b", 1));
 		thief.tell(a, thief.alive(9));
 		quiet.advance(Duration.ofSeconds(3));
-		owner.tell(a, owner.alive(2));
+		holder.tell(a, holder.alive(2));
 		quiet.advance(Duration.ofMinutes(1));
-		assertThat(a.memberlist().gossipMember("b").orElseThrow().address()).isEqualTo(owner.address);
+		assertThat(a.memberlist().gossipMember("b").orElseThrow().address()).isEqualTo(holder.address);
 	}
 
 	@RepeatedTest(20)

@@ -213,7 +213,7 @@ class AddressReuseTests {
 	}
 
 	@Test
-	void aMemberDoesNotForwardPacketsToTheFormerOwnerOfItsAddress() {
+	void aMemberDoesNotForwardPacketsToTheFormerHolderOfItsAddress() {
 		List<SimulatedMember> a = form("a", 3);
 		a.get(1).crash();
 		SimulatedMember heir = join("a-heir", a.get(1).address(), a.get(0));
@@ -225,7 +225,7 @@ class AddressReuseTests {
 		});
 		this.world.advance(Duration.ofSeconds(10));
 		assertThat(heir.alive()).containsExactlyInAnyOrder("a0", "a2", "a-heir");
-		assertThat(loops).as("only probes of the former owner").hasSizeLessThan(50);
+		assertThat(loops).as("only probes of the former holder").hasSizeLessThan(50);
 	}
 
 	@Test

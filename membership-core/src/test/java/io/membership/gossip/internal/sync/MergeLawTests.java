@@ -78,7 +78,7 @@ class MergeLawTests {
 		assertThat(member.statusOf("good")).isEqualTo(MemberStatus.ALIVE);
 	}
 
-	/** The name is announced before its owner starts. */
+	/** The name is announced before its holder starts. */
 	@ParameterizedTest
 	@ValueSource(longs = { Incarnations.RESERVED_RANGE_START - 1, Incarnations.RESERVED_RANGE_START,
 			Incarnations.MAX - 1, Incarnations.MAX })

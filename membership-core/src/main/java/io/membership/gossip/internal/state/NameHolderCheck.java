@@ -16,7 +16,7 @@ import io.membership.internal.wire.Message;
  * neither. Works while this member is detached from the network. Confined to the event
  * loop.
  */
-public final class NameOwnerCheck {
+public final class NameHolderCheck {
 
 	/** Outcome of the check. */
 	public enum Answer {
@@ -36,13 +36,13 @@ public final class NameOwnerCheck {
 
 	private final Streams streams;
 
-	public NameOwnerCheck(NodeContext context, Pinger pinger, Streams streams) {
+	public NameHolderCheck(NodeContext context, Pinger pinger, Streams streams) {
 		this.context = context;
 		this.pinger = pinger;
 		this.streams = streams;
 	}
 
-	public void checkOwner(String name, InetSocketAddress address, Consumer<Answer> answer) {
+	public void checkHolder(String name, InetSocketAddress address, Consumer<Answer> answer) {
 		Message.Ping ping = this.pinger.newPing(0, name);
 		this.streams.exchange(address, ping, this.context.config().transport().tcpTimeout(),
 				Streams.ReplyHandler.of(
