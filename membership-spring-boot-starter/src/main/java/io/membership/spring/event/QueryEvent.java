@@ -103,7 +103,7 @@ public final class QueryEvent extends ApplicationEvent {
 	 * Returns the sender's trace context.
 	 * @return the W3C traceparent header, or {@code null} if there is none
 	 */
-	public @Nullable String traceParent() {
+	public @Nullable String getTraceParent() {
 		return this.query.traceParent().orElse(null);
 	}
 

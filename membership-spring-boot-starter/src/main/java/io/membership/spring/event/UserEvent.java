@@ -72,7 +72,7 @@ public final class UserEvent extends ApplicationEvent {
 	 * Returns the sender's trace context.
 	 * @return the W3C traceparent header, or {@code null} if there is none
 	 */
-	public @Nullable String traceParent() {
+	public @Nullable String getTraceParent() {
 		return this.event.traceParent();
 	}
 

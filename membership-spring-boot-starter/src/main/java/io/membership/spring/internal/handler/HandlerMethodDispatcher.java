@@ -146,7 +146,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	private void invokeHandler(HandlerMethod method, InternalCluster cluster, UserEvent event) {
 		try {
 			this.observer.observeHandler(
-					method.toHandledMessage(ObservedMessageType.EVENT, event.getName(), event.traceParent()),
+					method.toHandledMessage(ObservedMessageType.EVENT, event.getName(), event.getTraceParent()),
 					() -> AsyncResult.toCompletionStage(MessageHandlers.invokeWithPayload(method, event,
 							event::getPayload, this.payloadConverter)));
 		}
@@ -161,7 +161,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		CompletionStage<?> result;
 		try {
 			result = this.observer.observeHandler(
-					method.toHandledMessage(ObservedMessageType.QUERY, event.getName(), event.traceParent()),
+					method.toHandledMessage(ObservedMessageType.QUERY, event.getName(), event.getTraceParent()),
 					() -> AsyncResult.toCompletionStage(MessageHandlers.invokeWithPayload(method, event,
 							event::getPayload, this.payloadConverter)));
 		}
