@@ -9,6 +9,14 @@ import io.membership.MemberStatus;
  */
 public final class StatusCodes {
 
+	public static final int MEMBERLIST_ALIVE = 0;
+
+	public static final int MEMBERLIST_SUSPECT = 1;
+
+	public static final int MEMBERLIST_DEAD = 2;
+
+	public static final int MEMBERLIST_LEFT = 3;
+
 	private static final List<MemberStatus> STATUS_BY_MEMBERLIST_CODE = List.of(MemberStatus.ALIVE,
 			MemberStatus.SUSPECT, MemberStatus.FAILED, MemberStatus.LEFT);
 
@@ -20,7 +28,7 @@ public final class StatusCodes {
 	 * @param status the status; memberlist considers a leaving member alive
 	 */
 	public static int toMemberlistCode(MemberStatus status) {
-		return (status != MemberStatus.LEAVING) ? STATUS_BY_MEMBERLIST_CODE.indexOf(status) : 0;
+		return (status != MemberStatus.LEAVING) ? STATUS_BY_MEMBERLIST_CODE.indexOf(status) : MEMBERLIST_ALIVE;
 	}
 
 	/**

@@ -3,7 +3,6 @@ package io.membership.gossip.internal.diagnosis;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.advice.ForeignAgents;
@@ -39,14 +38,13 @@ record SeedView(Message.@Nullable NodeState localMemberEntry, @Nullable String f
 
 	boolean listsLocalMemberAliveAt(InetSocketAddress advertised) {
 		return advertised.equals(listedAddressOfLocalMember()) && this.localMemberEntry != null
-				&& this.localMemberEntry.state() == StatusCodes.toMemberlistCode(MemberStatus.ALIVE);
+				&& this.localMemberEntry.state() == StatusCodes.MEMBERLIST_ALIVE;
 	}
 
 	/** Returns the address of the alive or suspected member with this member's name. */
 	@Nullable InetSocketAddress listedAddressOfLocalMember() {
-		return (this.localMemberEntry != null
-				&& this.localMemberEntry.state() < StatusCodes.toMemberlistCode(MemberStatus.FAILED))
-						? AddressRules.ofWire(this.localMemberEntry.addr(), this.localMemberEntry.port()) : null;
+		return (this.localMemberEntry != null && this.localMemberEntry.state() < StatusCodes.MEMBERLIST_DEAD)
+				? AddressRules.ofWire(this.localMemberEntry.addr(), this.localMemberEntry.port()) : null;
 	}
 
 }

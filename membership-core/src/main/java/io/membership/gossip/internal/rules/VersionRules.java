@@ -2,7 +2,6 @@ package io.membership.gossip.internal.rules;
 
 import java.util.List;
 
-import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.SafeText;
@@ -79,7 +78,7 @@ public final class VersionRules {
 			ProtocolVersions own) {
 		String first = null;
 		for (Message.NodeState node : nodes) {
-			if (node.state() == StatusCodes.toMemberlistCode(MemberStatus.ALIVE) && !node.name().equals(self)) {
+			if (node.state() == StatusCodes.MEMBERLIST_ALIVE && !node.name().equals(self)) {
 				String problem = findIncompatibility(node.vsn(), own);
 				if (problem == null) {
 					return null;

@@ -103,14 +103,16 @@ public final class AliveGate {
 
 	/** Applies one push/pull entry. */
 	public void mergeEntry(Message.NodeState node) {
-		if (node.state() == StatusCodes.toMemberlistCode(MemberStatus.FAILED)) {
+		if (node.state() == StatusCodes.MEMBERLIST_DEAD) {
 			runAfterPendingMessages(node.name(), () -> this.stateMachine.mergeFailedNodeState(node));
 		}
 		switch (node.state()) {
-			case 0 -> onAlive(node.toAlive());
+			case StatusCodes.MEMBERLIST_ALIVE -> onAlive(node.toAlive());
 			// a dead node may not know yet and gets its chance to refute
-			case 1, 2 -> onSuspect(new Message.Suspect(node.incarnation(), node.name(), this.context.name()));
-			case 3 -> runAfterPendingMessages(node.name(), () -> this.stateMachine.mergeLeftNodeState(node));
+			case StatusCodes.MEMBERLIST_SUSPECT, StatusCodes.MEMBERLIST_DEAD ->
+				onSuspect(new Message.Suspect(node.incarnation(), node.name(), this.context.name()));
+			case StatusCodes.MEMBERLIST_LEFT ->
+				runAfterPendingMessages(node.name(), () -> this.stateMachine.mergeLeftNodeState(node));
 			default -> this.context.metrics().increment(WireDrop.MALFORMED);
 		}
 	}

@@ -193,7 +193,7 @@ public final class StateMerger {
 	}
 
 	static boolean isPresent(Message.NodeState node) {
-		return node.state() < StatusCodes.toMemberlistCode(MemberStatus.FAILED);
+		return node.state() < StatusCodes.MEMBERLIST_DEAD;
 	}
 
 	private boolean isSelf(Message.NodeState node, @Nullable NodeRecord self) {
