@@ -105,7 +105,8 @@ public final class UserEvents {
 		this.broadcasts = broadcasts;
 		this.dispatcher = dispatcher;
 		this.startedAtNanos = context.now();
-		// a restarted member has already seen the earlier events
+		// After a restart, the clock continues from the previous run. Earlier Lamport
+		// times must not be counted as missed events.
 		this.gapCheckStartLtime = clocks.event().time();
 		this.buffer = new LamportBuffer<>(clocks.event(), context.config().events().buffer(),
 				(event) -> 2 * event.name().length() + WireBytes.orEmpty(event.payload()).length,
@@ -215,8 +216,8 @@ public final class UserEvents {
 	}
 
 	/**
-	 * No member can be configured to send that much, and the buffer would retain it for a
-	 * long time.
+	 * Drops an event that exceeds the highest configurable size limit. No legitimate
+	 * member sends one, and it would occupy the buffer for a long time.
 	 */
 	private boolean dropIfOversized(SerfMessage.UserEvent event) {
 		boolean oversized = event.name().length()
@@ -241,7 +242,9 @@ public final class UserEvents {
 
 	private void dispatchEvent(SerfMessage.UserEvent event) {
 		if (this.replayRequests == 0 && this.startedAtNanos - sentAtNanos(event) > MAX_WAIT_FOR_FIRST_PEER.toNanos()) {
-			// it stays in the buffer, because a Serf agent will offer it without an age
+			// The event predates this member, so it is not delivered. It stays in the
+			// buffer because a Serf agent may offer it again without an age, and it would
+			// then be delivered as a new event.
 			this.dispatcher.snapshot().recordSkippedEvent(event.ltime());
 			return;
 		}
@@ -262,8 +265,9 @@ public final class UserEvents {
 	}
 
 	/**
-	 * Counts the times that leave the buffer without an event. Every time has one, and
-	 * gossip cannot deliver it anymore.
+	 * Counts the Lamport times that have become too old for the buffer without an event
+	 * having arrived. The event clock advances only for events, so each such gap is an
+	 * event that can no longer be delivered.
 	 */
 	private void reportMissedEvents() {
 		long missing = takeMissedCountBefore(this.buffer.oldestAcceptedTime());
@@ -312,6 +316,7 @@ public final class UserEvents {
 	public void ignoreBefore(long time) {
 		this.buffer.ignoreBefore(time);
 		takeMissedCountBefore(time);
+		// The clock starts at 1, so a later time means that an earlier run saw events.
 		this.hasEverJoined = Long.compareUnsigned(time, 1) > 0;
 	}
 
@@ -329,7 +334,9 @@ public final class UserEvents {
 		boolean first = !this.hasEverJoined;
 		boolean ignore = ignoreOld && (join || first);
 		long start = ignore ? remote.eventLtime() : earliestEventTime(remote);
-		// a later time is one that the clock has refused
+		// The caller has already adopted the remote clock, unless it was implausibly far
+		// ahead. A start beyond the local clock is therefore not trusted: ignoring
+		// everything before it would discard legitimate new events.
 		if ((ignore || first) && Long.compareUnsigned(start, this.clocks.event().time()) <= 0) {
 			takeMissedCountBefore(start);
 			if (ignore && start != 0) {

@@ -76,7 +76,8 @@ public final class IntentRules {
 							.plus(this.context.config().leave().propagateDelay()));
 			}
 			case FAILED -> {
-				// the retention period runs from the failure
+				// Keep the departure time, so that the retention period still runs from
+				// the failure.
 				this.members.storeAndPublish(timed.withState(MemberStatus.LEFT), MemberChange.LEFT);
 				schedulePruneIfRequested(leave, Duration.ZERO);
 			}
@@ -123,19 +124,22 @@ public final class IntentRules {
 	/**
 	 * Applies the member states of a push/pull, after gossip has applied its own part.
 	 * <p>
-	 * The other side may not know yet that a member has returned, so no present member
-	 * leaves because of this. A Serf agent infers a later leave from the time of the
-	 * known one, and may consider a live member to be leaving. So a member that learns of
-	 * a later time than its own announces itself again.
+	 * A member that is present here is never marked as left, because the peer may not
+	 * know yet that it has returned. A Serf agent, however, applies such a leave with the
+	 * Lamport time plus one, and may then consider a live member to be leaving. To
+	 * correct that, this member broadcasts a new join intent when a state has a later
+	 * time for it than its own, or lists it as left at the same time.
 	 */
 	public void merge(SerfMessage.PushPull remote) {
-		// not an immutable set: many names with one hash would make it slow
+		// The names come from the network. An immutable set would be slow if many of them
+		// had the same hash code.
 		Set<String> left = new HashSet<>(remote.leftMembers());
 		Iterator<Map.Entry<String, Long>> times = remote.statusLtimes().entrySet().iterator();
 		Consumer<Map.Entry<String, Long>> action = (time) -> mergeStatusTime(time.getKey(), time.getValue(),
 				left.contains(time.getKey()));
 		if (this.mergingInSlices) {
-			// the memory budget does not cover states that wait here
+			// Another state is still being merged in slices. Apply this one immediately,
+			// because waiting states would pile up outside the memory budget.
 			times.forEachRemaining(action);
 			return;
 		}
@@ -162,8 +166,9 @@ public final class IntentRules {
 		MemberEntry self = this.members.get(this.context.name());
 		int later = (self != null) ? Long.compareUnsigned(time, self.statusTime()) : 0;
 		if ((later > 0 || (left && later == 0)) && this.clock.witness(time)) {
-			// after the alive message of a new run, or it would revoke the old run's
-			// leave
+			// Defer the join intent so that, after a restart, the alive message of the
+			// new run is sent first. Otherwise, peers would apply the intent to the
+			// previous run and revoke its leave.
 			this.context.runtime().execute(() -> {
 				if (this.lifecycle.isAlive()) {
 					this.refuteAction.run();
@@ -178,7 +183,8 @@ public final class IntentRules {
 		}
 		MemberEntry entry = this.members.get(name);
 		if (entry == null) {
-			// if it joins, it has returned: only the time counts
+			// Record the time as a join, not as a leave. If this unknown member appears
+			// later, it has returned, and a buffered leave would mark it as leaving.
 			this.earlyIntents.store(IntentBuffer.Type.JOIN, name, time, this.context.now());
 		}
 		else if (!entry.isPresent() && Long.compareUnsigned(time, entry.statusTime()) >= 0) {
@@ -199,7 +205,7 @@ public final class IntentRules {
 
 	private void schedulePruneIfRequested(SerfMessage.Leave leave, Duration delay) {
 		if (leave.prune()) {
-			// a member that is still present is not pruned
+			// A member that is present when the delay ends is not pruned.
 			this.context.schedule(delay, () -> this.members.reapIfDeparted(leave.node()));
 		}
 	}

@@ -22,8 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds Serf's part to a push/pull: the three clocks, the Lamport times of the members,
- * the members that have left, and the recent user events. Received states are not
- * relayed. Confined to the event loop.
+ * the members that have left, and the recent user events. Joins and leaves from a
+ * received state are not relayed, but missed user events may be. Confined to the event
+ * loop.
  */
 final class StateExchange {
 
@@ -96,7 +97,8 @@ final class StateExchange {
 	byte[] encodeLocalState() {
 		List<String> left = new ArrayList<>();
 		this.members.withStatus(MemberStatus.LEFT).forEach((entry) -> {
-			// a Serf agent would apply the leave to the member's next run
+			// Omit a member for which a newer join is known or whose name has a claimant.
+			// A Serf agent would apply the leave to the member's next run.
 			if (entry.status().hasLeaveIntent() && !this.hasPendingNameClaim.test(entry.name())) {
 				left.add(entry.name());
 			}
@@ -123,20 +125,24 @@ final class StateExchange {
 		adoptRemoteTime(this.clocks.event(), remote.eventLtime());
 		adoptRemoteTime(this.clocks.query(), remote.queryLtime());
 		if (this.members.isJoiningLargeCluster()) {
-			// Only the clocks cannot wait for the last slice: the cluster would discard
-			// this member's events and queries as too old.
+			// This state is delivered again after the last slice of members is merged.
+			// Only the clocks are needed now, or the cluster would discard the events and
+			// queries that this member sends in the meantime as too old.
 			return;
 		}
 		this.intentRules.merge(remote);
 		this.events.merge(remote, join, this.joinsIgnoringOldEvents > 0 || this.ignoreOldEventsInNextMerge);
-		// the join may still wait for a seed that does not answer; events from now on
-		// count
+		// Only the first state determines which events are old. The join may still be
+		// waiting for a slow seed, whose reply would otherwise cause the events published
+		// in the meantime to be ignored.
 		this.ignoreOldEventsInNextMerge = false;
 		this.outgoingEvents.onStateExchanged();
 	}
 
 	private static void adoptRemoteTime(LamportClock clock, long time) {
 		if (time != 0) {
+			// Witnessing a time moves the clock one past it. Subtract one so that the
+			// clocks become equal, or every push/pull would advance them.
 			clock.witnessAllowingJump(time - 1);
 		}
 	}

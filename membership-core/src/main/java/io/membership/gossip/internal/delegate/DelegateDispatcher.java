@@ -75,7 +75,10 @@ public final class DelegateDispatcher {
 		this.delegateNotifier = hasProtocolLayer ? this::notifyLayer : this.applicationMailbox::put;
 	}
 
-	/** Returns the level for changes of members; a layer logs them itself. */
+	/**
+	 * Returns the log level for member changes. A protocol layer logs them itself, so
+	 * they would otherwise be logged twice.
+	 */
 	public Level memberChangeLogLevel() {
 		return this.hasProtocolLayer ? Level.DEBUG : Level.INFO;
 	}
@@ -86,8 +89,10 @@ public final class DelegateDispatcher {
 	}
 
 	/**
-	 * Called before the first slice of such a join. A layer sees its state now, and again
-	 * at the end.
+	 * Called before a join that adds many members is merged in slices. A protocol layer
+	 * receives the remote state now as well as after the last slice, because it must
+	 * adopt the cluster's Lamport clocks first. Otherwise, peers could discard the events
+	 * and queries that it sends during the merge as too old.
 	 */
 	public void beginLargeJoin(byte[] userState) {
 		this.joiningLargeCluster = true;
@@ -201,8 +206,9 @@ public final class DelegateDispatcher {
 	}
 
 	/**
-	 * Calls the upper layer. A message that it cannot handle is lost like a packet, but
-	 * nothing would repair a missed change of a member.
+	 * Calls the protocol layer. A failure to handle a member change is rethrown, because
+	 * nothing would repair the layer's member list afterward. Any other failure is only
+	 * logged and counted, since it is no worse than a lost packet.
 	 */
 	private void notifyLayer(Notice notice) {
 		try {

@@ -37,7 +37,10 @@ import io.membership.internal.wire.StreamCodec;
  */
 public final class SocketFailureDetector {
 
-	/** Number of members that watch each member. One of them must survive it. */
+	/**
+	 * Number of members that watch each member. If all of them crash together with it,
+	 * its failure is left to the regular probes.
+	 */
 	static final int WATCHERS_PER_MEMBER = 5;
 
 	/** Maximum number of connections held for other members. */
@@ -97,8 +100,8 @@ public final class SocketFailureDetector {
 
 	private void onNodeChanged(NodeRecord node) {
 		if (this.context.isSelf(node.name) && node.status() == MemberStatus.LEFT) {
-			// a watcher that the leave has not reached yet would report the exit as a
-			// failure
+			// Close the watches before the process exits. Otherwise, a watcher that has
+			// not received the leave yet would report the exit as a failure.
 			this.localMemberLeft = true;
 			this.watcherConnections.forEach(FrameReply::close);
 			this.watcherConnections.clear();
@@ -155,7 +158,7 @@ public final class SocketFailureDetector {
 			.thenComparing((other) -> other.name);
 		List<NodeRecord> nearest = new ArrayList<>();
 		for (NodeRecord other : this.table.all()) {
-			// the distance comes first, because it rules out most nodes
+			// Check the distance first, because it rules out most nodes.
 			boolean nearer = nearest.size() < count || distance.compare(other, nearest.get(count - 1)) < 0;
 			if (nearer && !this.context.isSelf(other.name) && other.status().isPresent() && condition.test(other)) {
 				if (nearest.size() == count) {
@@ -170,7 +173,8 @@ public final class SocketFailureDetector {
 
 	/** Returns how far a node is before this member on the ring. */
 	private long ringDistance(NodeRecord node) {
-		// names often differ in their last character only
+		// Names often differ only in their last character, which gives them consecutive
+		// hash codes. The multiplication spreads such names around the ring.
 		return Integer.toUnsignedLong((this.context.name().hashCode() - node.name.hashCode()) * 0x9e3779b9);
 	}
 
@@ -274,6 +278,8 @@ public final class SocketFailureDetector {
 			SocketFailureDetector.this.pinger.ping(this.node, (acked) -> this.pingAnswered |= acked);
 			context.pauseDetector()
 				.schedule(context.config().probe().timeout().toNanos() / 25 * (5 + this.watcherRank), () -> {
+					// The evidence applies only to the run that exited. If the member has
+					// restarted or moved since, the verdict would hit a live process.
 					if (!this.pingAnswered && hasSameAddressAndRun() && exitedRun == this.runId) {
 						SocketFailureDetector.this.failureDeclarer.declareDead(
 								new Message.Dead(this.node.incarnation(), this.node.name, context.name(), exitedRun));

@@ -11,9 +11,11 @@ import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 
 /**
- * Sends individual nodes an update that they evidently missed, at most once per probe
- * interval each. Gossip reaches all members only with high probability; in a cluster of
- * eight, about one refutation in a hundred misses a member. Confined to the event loop.
+ * Sends individual nodes an update that they evidently missed. Gossip reaches all members
+ * only with high probability; in a cluster of eight, about one refutation in a hundred
+ * misses a member. Corrections are limited to one per node and probe interval, except for
+ * {@link #forceIncarnationAboveFormerHolder} and {@link #sendLocalAliveTo}. Confined to
+ * the event loop.
  */
 public final class StateRepair {
 
@@ -90,8 +92,10 @@ public final class StateRepair {
 	}
 
 	/**
-	 * Forces the new holder of a name to raise its incarnation above the former holder's.
-	 * Until it does, this member ignores suspicions about it, even valid ones.
+	 * Sends the new holder of a name a suspicion with the former holder's incarnation, so
+	 * that its refutation supersedes that incarnation. Otherwise, this member would
+	 * ignore even valid accusations for a while after the move. A reserved incarnation is
+	 * not sent, because the new holder would reject it as implausible.
 	 */
 	public void forceIncarnationAboveFormerHolder(NodeRecord node) {
 		long former = (node.formerHolder() != null) ? node.formerHolder().incarnation() : -1;

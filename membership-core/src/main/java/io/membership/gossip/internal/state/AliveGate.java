@@ -30,9 +30,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies the alive delegate's veto before messages reach the state machine. The delegate
- * is called off the event loop; while an alive message waits for the result, later
- * messages about the same node queue behind it. Without a delegate, every message passes
- * immediately. Confined to the event loop.
+ * is called off the event loop. While an alive message waits for the result, later
+ * messages about the same node queue behind it, except for alive messages that need no
+ * decision. Without a delegate, every message passes immediately. Confined to the event
+ * loop.
  */
 public final class AliveGate {
 
@@ -108,7 +109,9 @@ public final class AliveGate {
 		}
 		switch (node.state()) {
 			case StatusCodes.MEMBERLIST_ALIVE -> onAlive(node.toAlive());
-			// a dead node may not know yet and gets its chance to refute
+			// A node that the peer lists as failed may be alive, so it gets a chance to
+			// refute. This also covers the failures that mergeFailedNodeState skips:
+			// those of the local member and those at another address.
 			case StatusCodes.MEMBERLIST_SUSPECT, StatusCodes.MEMBERLIST_DEAD ->
 				onSuspect(new Message.Suspect(node.incarnation(), node.name(), this.context.name()));
 			case StatusCodes.MEMBERLIST_LEFT ->
@@ -197,7 +200,8 @@ public final class AliveGate {
 	 */
 	private boolean canSkipDelegate(Message.Alive alive) {
 		NodeRecord node = this.table.get(alive.node());
-		// a claim from another address is never stale: it counts its own incarnations
+		// A claimant at another address counts its own incarnations, so a low one does
+		// not make its message stale. Skipping it would let the claimant bypass the veto.
 		if (node == null || !node.status().isPresent()
 				|| !node.isAt(this.localAddress.memberAddressOf(alive, this.context.config()))) {
 			return false;

@@ -50,6 +50,8 @@ public final class AliveValidator {
 		}
 		else if (Incarnations.isImplausibleJump(node.incarnation(), known.incarnation())
 				|| (Incarnations.isReserved(known.incarnation()) && !Incarnations.isReserved(node.incarnation()))) {
+			// Move to just below the reported incarnation, so that the entry that is
+			// merged next is neither stale nor an implausible jump.
 			known.setIncarnation(Math.max(0, node.incarnation() - 1));
 		}
 	}
@@ -92,12 +94,15 @@ public final class AliveValidator {
 	/** Why an alive message about an unknown node is rejected. */
 	private @Nullable DropReason admitNewNodeOrRefuse(Message.Alive alive, InetSocketAddress address) {
 		if (alive.incarnation() == 0) {
-			// no node starts with it; it would be stored as a dead node that never lived
+			// Incarnations start at 1. A new record counts as failed at incarnation 0, so
+			// this message would add a failed node that was never alive.
 			return GossipDrop.INCARNATION_RESERVED;
 		}
 		if (!isAddressAllowed(address)) {
 			return GossipDrop.ADDRESS_NOT_ALLOWED;
 		}
+		// A forged incarnation near the maximum would make the node's real messages look
+		// stale, so a reserved one counts only if the node itself has reported it.
 		if (Incarnations.isReserved(alive.incarnation()) && !matchesPeerSelfReport(alive)) {
 			verifyByPushPull(address);
 			return GossipDrop.INCARNATION_RESERVED;

@@ -82,14 +82,15 @@ public final class LocalMember {
 	}
 
 	/**
-	 * Announces this member at its start. After an earlier run it continues with the
-	 * members and the metadata that it had, and with an incarnation that the others have
-	 * not seen.
+	 * Announces this member at startup. After a restart within the same process, the
+	 * member inherits the table of its previous run. It then resumes the suspicions and
+	 * reconnection attempts, and continues from its last incarnation.
 	 * @param metadata the metadata that the application provides now; {@code null} to
 	 * keep that of the earlier run, or of the settings
 	 */
 	public void announceAtStart(byte @Nullable [] metadata) {
-		// a restarted member first refutes the end of its previous run, which is normal
+		// Use up the first permit. A restarted member routinely refutes the failure or
+		// leave of its previous run, which should not be logged as a warning.
 		this.refutationWarningLimit.tryAcquire(this.context.now());
 		for (NodeRecord node : List.copyOf(this.table.all())) {
 			if (node.status() == MemberStatus.SUSPECT) {
@@ -169,6 +170,8 @@ public final class LocalMember {
 			return;
 		}
 		if (alive.incarnation() > self.incarnation() || !self.hasSameMetadataVersionsAndRun(alive)) {
+			// The message is from another run, or forged. Unless this member supersedes
+			// it, peers that accepted it would reject the actual state as stale.
 			refute(self, alive.incarnation());
 		}
 	}

@@ -22,17 +22,18 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Decides when a name may move to another address. A live member keeps its name. A failed
- * member's name can be reclaimed after a short delay in which a live holder would have
- * refuted, and a left member's name immediately, but only after a ping to the known
- * address goes unanswered, because gossip may have missed this member. A restarted
- * container thus regains its name quickly (memberlist issue 157), while a forged leave
- * cannot steal one. The latest claim is retained and granted when due, because the
- * claimant may not repeat it soon.
+ * Decides when a name may move from its holder to a claimant at another address. A live
+ * holder keeps its name. The name is free immediately after a leave, and after a failure
+ * once the reclaim time has passed, in which a live holder would have refuted. Gossip may
+ * have missed this member, so it first pings the holder, and prompts one that answers to
+ * refute. A restarted container thus regains its name quickly (memberlist issue 157),
+ * while a forged leave alone cannot steal one. The latest claim is retained and granted
+ * when due, because the claimant may not repeat it soon.
  * <p>
  * If the known address proves that the holder is gone, the holder is declared failed and
  * the name moves immediately, so that members that restart with new or swapped addresses
- * rejoin quickly. Confined to the event loop.
+ * rejoin quickly. With a reclaim time of zero, a name moves only after a leave, and
+ * without a ping. Confined to the event loop.
  */
 public final class NameClaims {
 
@@ -60,7 +61,10 @@ public final class NameClaims {
 
 	private final Set<NodeRecord> scheduledGrants = new HashSet<>();
 
-	/** The node whose claim is being granted after its known address did not respond. */
+	/**
+	 * The holder whose name is being handed over. Without this marker, the retried claim
+	 * would start another ping to the holder instead of succeeding.
+	 */
 	private @Nullable NodeRecord holderBeingReplaced;
 
 	public NameClaims(NodeContext context, MemberTable table, Pinger pinger, StateRepair stateRepair,
@@ -112,8 +116,9 @@ public final class NameClaims {
 	}
 
 	/**
-	 * Drops a remembered claim if its node leaves before it gets the name. The known node
-	 * is gone, so the leave is that of the claimant.
+	 * Drops a pending claim if the claimant leaves before it gets the name. Granting it
+	 * later would revive a node that has left. A leave carries no address, but the holder
+	 * is already gone, so it is attributed to the claimant.
 	 */
 	void dropClaimIfClaimantLeft(Message.Dead dead) {
 		NodeRecord node = this.table.get(dead.node());
@@ -131,11 +136,13 @@ public final class NameClaims {
 			return;
 		}
 		if (answered) {
-			// a live holder refutes; one that has left will soon be silent
+			// Give the holder a chance to refute and keep its name. One that has really
+			// left answers only until it shuts down, so the claim is retried later.
 			this.stateRepair.notifyNodeConsideredDead(node);
 			if (claim.run() > node.latestRunId()) {
-				// without a refutation, the ack came from the claimant: it has restarted
-				// with the same sockets, but advertises another address
+				// The ack may come from the claimant itself, if it has restarted on the
+				// same socket but advertises another address. The old address would then
+				// answer forever, so treat it as silent unless a refutation arrives.
 				this.pendingHolderPings.add(node);
 				this.context.pauseDetector().schedule(reclaimDelayNanos(), () -> onHolderPingResult(node, false));
 				return;
@@ -144,7 +151,8 @@ public final class NameClaims {
 			return;
 		}
 		if (dispute.hasClaimantLeft()) {
-			// the leave may have overtaken this claim, so the claimant has to answer
+			// This may be a delayed claim from a claimant that has since left. Require an
+			// ack from the claimant, or the claim would revive it.
 			grantIfClaimantAnswers(node);
 			return;
 		}
@@ -172,6 +180,11 @@ public final class NameClaims {
 		}
 	}
 
+	/**
+	 * Frees the name early if the holder's address proves that the holder is gone. An
+	 * unanswered UDP ping is not enough, because a paused holder would lose its name. The
+	 * address must also refuse or close a TCP ping.
+	 */
 	private void releaseNameIfHolderGone(NodeRecord node) {
 		if (reclaimDelayNanos() == 0 || !node.supportsTcpPing() || !this.pendingHolderChecks.add(node)) {
 			return;
@@ -227,7 +240,8 @@ public final class NameClaims {
 			dispute.dropClaim();
 			return;
 		}
-		// the claim may be an old message about a former address of the name
+		// The claim may be an old message about a former address. Without this ping, the
+		// name could move to an address where no node is running.
 		this.pinger.ping(node.name, claimant, (roundTrip) -> {
 			if (claim.equals(node.pendingClaim()) && this.table.get(node.name) == node && isReclaimable(node)) {
 				dispute.onClaimantAnswered();

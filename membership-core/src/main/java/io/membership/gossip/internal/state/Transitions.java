@@ -79,7 +79,9 @@ public final class Transitions {
 	 */
 	void markAlive(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		if (hasRestarted(node, alive)) {
-			// not gossiped: every member draws this conclusion from the same message
+			// The node restarted before its exit was noticed, so report the end of the
+			// earlier run first. This failure is not gossiped, because every member
+			// infers it from the same alive message.
 			markFailedOrLeft(node,
 					new Message.Dead(node.incarnation(), node.name, this.context.name(), node.latestRunId()));
 		}
@@ -129,8 +131,9 @@ public final class Transitions {
 	}
 
 	/**
-	 * Only a later run is a restart. A message of an earlier run can still arrive with a
-	 * higher incarnation, until the node has refuted it.
+	 * Only a run ID above the highest one seen counts as a restart. A delayed message
+	 * from an earlier run can have a higher incarnation and be accepted. If any change of
+	 * run counted, that message and its refutation would each report a false restart.
 	 */
 	private boolean hasRestarted(NodeRecord node, Message.Alive alive) {
 		return !this.context.isSelf(node.name) && node.isPresentInEarlierRunThan(alive);

@@ -206,7 +206,8 @@ public final class Reconnector {
 		}
 		this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
 		boolean onlySelf = result.reached() == 0 && result.failures().isEmpty();
-		// host names and providers may soon resolve to more than this member
+		// If the seeds lead only to this member, keep retrying unless they are fixed
+		// addresses. Host names and providers may soon resolve to other members.
 		this.joined = result.reached() > 0 || (onlySelf && !this.seeds.hasDynamicSeeds());
 		logJoinResult(attempt, onlySelf);
 		if (this.joined) {
@@ -230,7 +231,8 @@ public final class Reconnector {
 		else if (!onlySelf && !this.loggedNoSeedReached) {
 			this.loggedNoSeedReached = true;
 			boolean again = this.context.config().seeds().retry().enabled();
-			// others may still be starting; the diagnosis follows if they are not
+			// The other members may still be starting, so this is a warning only if no
+			// retry follows.
 			logger.atLevel(again ? Level.INFO : Level.WARN)
 				.log("No seed was reached yet: {}", attempt.formatFailures());
 		}
@@ -245,7 +247,8 @@ public final class Reconnector {
 			wait = withJitter(seedRoundIntervalNanos());
 		}
 		else {
-			// full jitter, but never in a burst
+			// Use full jitter, plus a minimum delay so that retries never come in a
+			// burst.
 			wait = this.retryDelayNanos / 10 + this.context.runtime().random().nextLong(this.retryDelayNanos);
 			this.retryDelayNanos = Math.min(this.retryDelayNanos * 2, maxRetryDelayNanos());
 		}
@@ -264,6 +267,8 @@ public final class Reconnector {
 	}
 
 	private void onMemberGone(InetSocketAddress address) {
+		// When the last live seed is gone, reschedule the pending round with the shorter
+		// interval. A restarted seed does not know this member and waits to be contacted.
 		if (this.seedAddresses.contains(address) && hasNoLiveSeed() && this.joined && this.seedTimerToken != null) {
 			scheduleNextSeedRound();
 		}
@@ -315,6 +320,8 @@ public final class Reconnector {
 
 	private void retryLostMembers() {
 		RandomGenerator random = this.context.runtime().random();
+		// This member's share of the attempts is usually a fraction. Round it randomly,
+		// because rounding down would stop all attempts in a larger cluster.
 		int count = (int) ((double) LOST_MEMBERS_PER_ROUND / this.table.clusterSize() + random.nextDouble());
 		Map<InetSocketAddress, String> targets = new LinkedHashMap<>();
 		this.lostMembers.pickReconnectTargets(count, true)
@@ -324,7 +331,10 @@ public final class Reconnector {
 				.forEach((member) -> targets.putIfAbsent(member.address(), member.name()));
 		}
 		newReconnectRun((address) -> true, (attempt) -> {
-			// the seeds may lead to the new node: a deployment can rename all of them
+			// A node with another name now has a lost member's address. It may belong to
+			// another cluster, so it is joined only if the seeds lead to it. Check them
+			// now, or a seed that restarted under a new name would have to wait for the
+			// next seed round.
 			if (attempt.foundReusedAddress() && this.seedTimerToken != null) {
 				scheduleSeedRound(0);
 			}

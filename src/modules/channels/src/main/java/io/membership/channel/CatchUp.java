@@ -24,7 +24,7 @@ import io.membership.internal.runtime.NodeRuntime;
  */
 final class CatchUp {
 
-	/** Older members first: they are more likely to have the state. */
+	/** Sorts older members first, because they are more likely to have the state. */
 	static final Comparator<ClusterMember> BY_AGE = Comparator
 		.comparingLong((ClusterMember each) -> MemberDetails.of(each).runId())
 		.thenComparing(ClusterMember::name);
@@ -47,7 +47,10 @@ final class CatchUp {
 	 */
 	private static final long RESUME_WINDOW_NANOS = 3_000_000_000L;
 
-	/** A difference of this size may be only a part, and much may change meanwhile. */
+	/**
+	 * A difference of at least this size is followed by another request. It may be only
+	 * one page of the state, and the state may have changed during the transfer.
+	 */
 	private static final int REQUEST_AGAIN_THRESHOLD_BYTES = 256 * 1024;
 
 	private final NodeRuntime runtime;
@@ -187,7 +190,9 @@ final class CatchUp {
 			endAttempt().forEach((result) -> result
 				.fail(new TimeoutException("No member has sent the state of the channel in time")));
 		}
-		// a member without channels is never asked, but its capability can arrive late
+		// Give up when every member has declined or does not support channels. The latter
+		// are never asked, so waiting for them would always time out. They still get half
+		// of the timeout, because their support may become known late.
 		else if (this.members.keySet()
 			.stream()
 			.allMatch((name) -> this.membersWithoutState.contains(name)
@@ -196,7 +201,8 @@ final class CatchUp {
 				complete(false);
 			}
 		}
-		// before a join is merged, the state would reject entries of unknown members
+		// While joining, wait for the member list before asking. The state could
+		// otherwise reject the entries of members that are not known yet.
 		else if (now - this.nextRequestAtNanos >= 0 && (!waitsForJoin || this.host.hasJoined())) {
 			requestFromNextPeer(now);
 		}

@@ -85,15 +85,18 @@ final class ChannelExchange {
 	/** Exchanges in which this member has sent its digest. */
 	private final OpenExchanges answeredExchanges;
 
-	/** Members that have changes which this one lacks. */
+	/**
+	 * Members that are chosen before a random one, because they are new or have changes
+	 * that this member lacks.
+	 */
 	private final Set<String> preferredPeers = new LinkedHashSet<>();
 
 	/** Members to exchange states with when they appear. */
 	private final Set<String> awaitedMembers = new LinkedHashSet<>();
 
 	/**
-	 * Members that have declined an exchange. One that opens the channel later asks in
-	 * turn.
+	 * Members that have declined an exchange, and are avoided when choosing a random
+	 * peer. One that opens the channel later begins an exchange itself.
 	 */
 	private final Set<String> membersWithoutChannel = new HashSet<>();
 
@@ -203,7 +206,9 @@ final class ChannelExchange {
 		if (reply.exchange() == this.latestExchange
 				&& this.initiatedExchanges.take(reply.exchange(), reply.sender()) != null
 				&& this.members.containsKey(reply.sender()) && this.membersWithoutChannel.add(reply.sender())) {
-			// the search can end at a member that is as new, and then does not respond
+			// The next member may have just opened the channel too. Its state is then
+			// equal and it does not reply, so without follow-ups the search would end
+			// before it reaches a member that has the state.
 			scheduleFollowUps();
 			beginExchange();
 		}
@@ -222,7 +227,7 @@ final class ChannelExchange {
 		this.runtime.schedule(withinNanos / 10 + this.runtime.random().nextLong(withinNanos), () -> {
 			this.earlyExchangeScheduled = false;
 			if (this.catchUp.isRunning()) {
-				// do not transfer the whole state twice
+				// Wait for the catch-up, or both would transfer the whole state.
 				scheduleEarlyExchange(FOLLOW_UP_DELAY_NANOS);
 				return;
 			}
@@ -243,7 +248,7 @@ final class ChannelExchange {
 		}
 		long interval = Formulas.pushPullIntervalNanos(this.channel.config().exchangeInterval().toNanos(),
 				this.members.size() + 1);
-		// 0.5 to 1.5 times the interval, so that members do not synchronize
+		// Wait 0.5 to 1.5 times the interval, so that members do not synchronize.
 		this.runtime.schedule(interval / 2 + this.runtime.random().nextLong(interval), this::runPeriodicExchange);
 		this.initiatedExchanges.removeExpired();
 		this.answeredExchanges.removeExpired();
@@ -262,7 +267,8 @@ final class ChannelExchange {
 		}
 		List<ClusterMember> peers = this.members.values().stream().filter(this::supportsChannels).toList();
 		if (peers.isEmpty()) {
-			// the capability is unknown for a moment if a Go member has relayed the join
+			// If a Go member has relayed a peer's join, the peer's support for channels
+			// is briefly unknown. Retry rather than wait for the periodic exchange.
 			scheduleRetry();
 		}
 		else {
@@ -284,7 +290,10 @@ final class ChannelExchange {
 		}
 	}
 
-	/** Takes the next member that is still present and discards the others. */
+	/**
+	 * Takes the first preferred peer that is still present, and discards the absent ones
+	 * before it.
+	 */
 	private @Nullable ClusterMember takePreferredPeer() {
 		Iterator<String> names = this.preferredPeers.iterator();
 		while (names.hasNext()) {
@@ -306,8 +315,10 @@ final class ChannelExchange {
 	}
 
 	/**
-	 * While this member catches up itself, younger members wait for it and older ones do
-	 * not, so members that start together never wait for each other.
+	 * Answers a catch-up request. If this member is catching up too, it ignores a younger
+	 * member, which keeps asking, and declines an older one, which moves on. If it
+	 * ignored both, members that start together would wait for each other until the
+	 * timeout.
 	 */
 	private void onRequest(Request request) {
 		ClusterMember peer = this.members.get(request.sender());
@@ -329,12 +340,14 @@ final class ChannelExchange {
 		reconsiderPeer(summary.sender());
 		deferExchangeIfAbsent(summary.sender());
 		ClusterMember peer = this.members.get(summary.sender());
-		// during a transfer, the peer would send the same page again
+		// Do not answer during a catch-up transfer. The digest does not include the page
+		// in transit yet, so the peer would send the same entries again.
 		if (peer == null || !supportsChannels(peer) || this.catchUp.isTransferring()) {
 			return;
 		}
 		computeDigest((digest, hash) -> {
-			// an exchange that is not remembered cannot continue, so ignore it
+			// Send no digest if too many exchanges are open to track this one, because
+			// the peer's reply would be refused.
 			if (!Arrays.equals(hash, summary.hash())
 					&& this.answeredExchanges.tryAdd(summary.exchange(), peer.name(), false)) {
 				send(peer, new Digest(this.channel.name(), this.localName, summary.exchange(), digest));
@@ -361,11 +374,13 @@ final class ChannelExchange {
 		ClusterMember peer = this.members.get(remote.sender());
 		Runnable then = () -> {
 			if (remote.last() && this.catchUp.ownsExchange(remote.exchange(), remote.sender())) {
-				// without a digest, another request would fetch the whole state again
+				// A state without a digest is always sent whole. Report its size as zero,
+				// or the catch-up would fetch a large one again and again.
 				this.catchUp.onDifferenceMerged(this.stateCalls.hasDigest() ? remote.difference().length : 0);
 			}
 			else if (!remote.last() && peer != null) {
 				computeDifference(remote.digest(), (digest, difference) -> {
+					// A catch-up completes on this reply, so it needs even an empty one.
 					if (difference.length > 0 || waiting.forCatchUp()) {
 						send(peer, new Difference(this.channel.name(), this.localName, remote.exchange(), true,
 								new byte[0], difference));
@@ -398,7 +413,7 @@ final class ChannelExchange {
 	}
 
 	private void scheduleFollowUps() {
-		// log2 of the cluster size, as gossip needs to reach all members
+		// Gossip takes about log2 of the cluster size in rounds to reach all members.
 		this.remainingFollowUps = Integer.SIZE - Integer.numberOfLeadingZeros(this.members.size());
 		scheduleEarlyExchange(FOLLOW_UP_DELAY_NANOS);
 	}

@@ -163,7 +163,10 @@ final class Poller {
 		return this.lastPoll.quorumLossCount();
 	}
 
-	/** Returns the same set for as long as its contents do not change. */
+	/**
+	 * Returns the same instance for as long as its contents do not change, because
+	 * {@link Owners} compares it by identity to validate its cache.
+	 */
 	Set<String> membersWithoutQuorum() {
 		return this.lastPoll.membersWithoutQuorum();
 	}
@@ -178,7 +181,11 @@ final class Poller {
 		return findOwner(key, true);
 	}
 
-	/** A local run must not justify the next one, or a busy job would never move. */
+	/**
+	 * Returns the owner of a job. A member that is running the job keeps it. When
+	 * deciding whether to start a run, the local run is not counted, because a job with
+	 * overlapping runs would otherwise never move to a new owner.
+	 */
 	private Optional<ClusterMember> findOwner(String key, boolean countLocalRun) {
 		if (quorumStatus().state() != QuorumState.PRESENT) {
 			return Optional.empty();
@@ -216,8 +223,9 @@ final class Poller {
 	}
 
 	/**
-	 * Broadcasts the time of a run now, so that no leave overtakes it, or with the next
-	 * poll if this task runs very often.
+	 * Broadcasts the time of a run immediately. If this member left before the next poll,
+	 * the next owner would otherwise repeat the run. A task that runs very often falls
+	 * back to the next poll, which limits the traffic.
 	 */
 	void broadcastRunSoon(String task) {
 		if (this.runsSinceLastPoll.merge(task, 1, Integer::sum) <= MAX_REPORTS_BETWEEN_POLLS) {
@@ -277,7 +285,8 @@ final class Poller {
 		boolean doneWaiting = this.hasSeenOtherMember || !this.expectsOtherMembers
 				|| now - this.startedAtNanos >= this.config.grace().toNanos();
 		if ((enough && !this.hadEnoughMembers) || now - this.lastPoll.takenAtNanos() > this.maxPauseNanos) {
-			// others may have run jobs since the last fetch
+			// Other members may have run jobs while this one was cut off or paused. Fetch
+			// their records again, or this member could repeat those runs.
 			this.caughtUp = false;
 			this.pendingCatchUp = null;
 		}
@@ -286,7 +295,11 @@ final class Poller {
 				this.membership.memberlist().isActive());
 	}
 
-	/** Such a member is slow to suspect its peers, so its list of them proves nothing. */
+	/**
+	 * Returns whether the local health score is at its worst. This member is then slow to
+	 * suspect its peers, so it could keep its quorum by counting peers that it can no
+	 * longer reach.
+	 */
 	private boolean isLocallyUnhealthy() {
 		Memberlist memberlist = this.membership.memberlist();
 		int worst = memberlist.config().probe().awarenessMaxMultiplier() - 1;
@@ -326,8 +339,9 @@ final class Poller {
 	}
 
 	/**
-	 * Returns whether the previous owners know that this member takes jobs. One that does
-	 * not acknowledge it gets the grace period.
+	 * Returns whether the peers have acknowledged this member's report of a quorum. Until
+	 * then, the previous owner of a job may still start it, so this member must not. The
+	 * wait ends after the grace period, so that a silent peer cannot block the jobs.
 	 */
 	private boolean tryAnnounceQuorum(boolean alone) {
 		if (this.channel == null || this.quorumTracker.stateWithoutGrace() != QuorumState.PRESENT) {
@@ -344,7 +358,9 @@ final class Poller {
 	}
 
 	private void broadcastReport(boolean release) {
-		// a member that is forming for a moment would move keys back and forth
+		// A new member reports FORMING only once it has caught up. Peers assign no keys
+		// to a member that reports no quorum, so a brief FORMING report at startup would
+		// move its keys away and back again.
 		if (this.channel != null && (this.caughtUp || this.quorumTracker.stateWithoutGrace() != QuorumState.FORMING)) {
 			this.reports.broadcastChanges(this.channel, this.quorumTracker.stateWithoutGrace(),
 					this.jobRegistry.jobs.values(), release);
@@ -395,7 +411,7 @@ final class Poller {
 		return status.answering() + " of the required " + status.required() + " members are reachable";
 	}
 
-	/** A member that leaves, and one that has just started, have nothing to report. */
+	/** Logs a change, except for the first quorum and a loss caused by leaving. */
 	private void logQuorumChange(QuorumState before, QuorumStatus status) {
 		if (before == QuorumState.LOST) {
 			logger.info("This member has a quorum again");

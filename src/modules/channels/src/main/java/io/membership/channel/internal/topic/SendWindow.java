@@ -35,8 +35,9 @@ final class SendWindow {
 	private static final long SILENT_RECEIVER_STALL_NANOS = Duration.ofSeconds(2).toNanos();
 
 	/**
-	 * The same for a receiver that responds, but whose listener is busy. Longer than its
-	 * mailbox waits for a stuck listener.
+	 * The stall timeout for a receiver that responds, but whose listener is busy. It is
+	 * longer than the receiver's mailbox takes to declare a listener stuck, so that the
+	 * receiver can resume accepting messages before the sender stops waiting for it.
 	 */
 	private static final long BUSY_RECEIVER_STALL_NANOS = Duration.ofSeconds(6).toNanos();
 
@@ -48,7 +49,10 @@ final class SendWindow {
 
 	private static final long MAX_PROBE_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
 
-	/** Longer than it takes to declare a silent member failed. */
+	/**
+	 * The warning is delayed for longer than it takes to declare a silent member failed,
+	 * so that a crash does not trigger it.
+	 */
 	private static final long NO_PROGRESS_WARNING_NANOS = Duration.ofSeconds(30).toNanos();
 
 	private static final Logger logger = LoggerFactory.getLogger(SendWindow.class);
@@ -62,7 +66,7 @@ final class SendWindow {
 	/** The number of the first message that is meant for the receiver. */
 	private final long startMessage;
 
-	/** The first segment that it can get. */
+	/** The first segment that the receiver can get. */
 	private final Position startPosition;
 
 	private long firstUnacknowledged;
@@ -137,13 +141,15 @@ final class SendWindow {
 			this.latestEchoedTimestamp = status.echoedTimestamp();
 			this.peer.recordRtt(Math.max(0, now - this.peers.toNanoTime(this.latestEchoedTimestamp)));
 			if (this.peer.recordForwarder(status.route().via(), this.unansweredProbes > 0, now)) {
-				// steady traffic would keep the detour, with half the throughput, for
-				// good
+				// Test the direct path. Under steady traffic, acknowledgments keep
+				// renewing the forwarder and no probe is sent, so the stream would
+				// otherwise stay on the detour indefinitely, at half the throughput.
 				send(null, true, 0);
 			}
 			this.unansweredProbes = 0;
 		}
-		// a receiver can be ahead of a member that relays the stream
+		// If this member only relays the stream, the receiver may have more of it. Do not
+		// let the window move past the end of the local buffer.
 		long position = Math.min(status.nextSegment(), this.stream.buffer.end().segment());
 		if (position > this.firstUnacknowledged || status.deliveredMessages() > this.acknowledgedMessages) {
 			resetTimeouts(now);
@@ -168,11 +174,14 @@ final class SendWindow {
 	 */
 	int transmit(long now) {
 		int packets = 0;
-		// a receiver must first acknowledge the loss of evicted segments
+		// If the receiver still needs segments that were evicted, send only probes. They
+		// announce the oldest available segment, and sending resumes once the receiver
+		// has acknowledged the gap.
 		if (this.firstUnacknowledged >= this.stream.buffer.first().segment()) {
 			packets += retransmitLostSegments(now);
 			long until = Math.min(segmentLimit(), this.stream.buffer.end().segment());
-			// several acknowledgments per window, so that losing one causes no stall
+			// Request several acknowledgments per window, so that losing one does not
+			// block the window until the next probe.
 			int interval = Math.max(MIN_SIZE / 2, Integer.highestOneBit(this.size) / 4);
 			for (; this.nextToSend < until; this.nextToSend++) {
 				boolean reply = (this.nextToSend + 1) % interval == 0
@@ -227,6 +236,8 @@ final class SendWindow {
 
 	private void sendProbe(long now) {
 		warnIfStuck(now);
+		// A receiver drops the packets of a run that it does not know, so announce this
+		// run directly rather than wait for gossip.
 		if (!this.peer.knowsLocalRun) {
 			this.peers.network.sendAliveTo(this.peer.name);
 		}
@@ -235,7 +246,8 @@ final class SendWindow {
 		if (via != 0) {
 			probeVia(via);
 		}
-		// has the later stamp, so the direct path wins if both work
+		// Send the direct probe last. It then has the later timestamp, so the direct path
+		// wins if both paths work.
 		probeVia(0);
 		long timeout = this.peer.probeTimeoutNanos() << Math.min(this.probesWithoutProgress / 2, 10);
 		this.nextProbeAtNanos = now

@@ -61,7 +61,7 @@ public final class CatalogReplica implements ReplicatedState {
 	 */
 	private static final long MAX_CLOCK_AHEAD_MILLIS = Duration.ofDays(36_500).toMillis();
 
-	/** Lower than the epoch of any owner. */
+	/** A placeholder that is lower than any real epoch. */
 	private static final long NO_EPOCH = -1;
 
 	/** The size of the parts of a difference that the event loop merges in one task. */
@@ -111,8 +111,8 @@ public final class CatalogReplica implements ReplicatedState {
 	 * over
 	 */
 	public void startEpoch(@Nullable CatalogReplica before) {
-		// Higher than any earlier epoch unless the clock was set back; refutation handles
-		// that
+		// This is higher than any earlier epoch unless the clock was set back. In that
+		// case, refuteIfConflicting raises it when a peer sends the earlier record.
 		long epoch = (this.runtime.wallClock().toEpochMilli() << EPOCH_RANDOM_BITS)
 				| this.runtime.random().nextInt(1 << EPOCH_RANDOM_BITS);
 		if (before != null) {
@@ -202,7 +202,8 @@ public final class CatalogReplica implements ReplicatedState {
 		}
 		updateViewAndEnforceBudget(update.owner());
 		if (!record.isComplete() && this.channel != null && single) {
-			// other members may lack the same entries
+			// A single update is usually a broadcast. Other members may have missed the
+			// same earlier entries, so ask the member that published them.
 			this.channel.exchangeSoon(update.owner());
 		}
 		else if (!record.isComplete() && this.channel != null) {
@@ -269,7 +270,9 @@ public final class CatalogReplica implements ReplicatedState {
 		}
 		List<OwnerUpdate> updates = new ArrayList<>();
 		List<OwnerRecord> compared = recordsOfPresentMembers();
-		// each peer starts elsewhere, so that full catalogs keep different instances
+		// Start at a record that depends on the peer's digest. What a peer at its memory
+		// limit evicts depends on the order of arrival, so with a fixed order, all such
+		// peers would keep the same instances.
 		Collections.rotate(compared, Arrays.hashCode(remoteDigest));
 		long bytes = 0;
 		for (OwnerRecord record : compared) {
@@ -294,7 +297,7 @@ public final class CatalogReplica implements ReplicatedState {
 			this.peers.remove(name);
 		}
 		if (wasAlone && !isAlone()) {
-			// what was published in isolation has reached no other member
+			// Services published while this member was alone have reached no peer.
 			broadcastUpdate(this.localRecord.toFullUpdate());
 		}
 		if (name.equals(this.localMemberName)) {
@@ -304,6 +307,9 @@ public final class CatalogReplica implements ReplicatedState {
 			this.records.remove(name);
 		}
 		else if (!MemberDetails.of(member).hasRunId() || hasRestarted(before, member)) {
+			// The member seems to have restarted or stopped taking part, but that report
+			// may be forged. Hide its record rather than remove it, so that the services
+			// return as soon as the member refutes the report.
 			this.records.suspendRecord(name, (before != null) ? MemberDetails.of(before).runId() : 0);
 		}
 		else {
@@ -325,7 +331,8 @@ public final class CatalogReplica implements ReplicatedState {
 
 	private void onLocalMemberChanged(ClusterMember member) {
 		if (!member.hasLeft() && isFromEarlierRun(this.localRecord.epoch(), member)) {
-			// the clock was set back after the start
+			// The clock was set back after the run started, so the epoch predates the run
+			// ID. Raise it, or peers would reject all updates as those of an earlier run.
 			this.localRecord.supersedeEpoch(MemberDetails.of(member).runId() << EPOCH_RANDOM_BITS);
 			broadcastUpdate(this.localRecord.toFullUpdate());
 		}
@@ -360,7 +367,8 @@ public final class CatalogReplica implements ReplicatedState {
 	public void whenAcknowledged(Runnable then) {
 		ClusterMember member = this.members.get(this.localMemberName);
 		if (this.channel == null || (member != null && member.hasLeft())) {
-			// the leave reaches all members and removes the services too
+			// There is nothing to wait for. Without a channel, nothing was sent, and a
+			// leave removes this member's services on all members anyway.
 			then.run();
 		}
 		else {

@@ -41,7 +41,7 @@ final class ScheduledRuns {
 
 	private static final Logger logger = LoggerFactory.getLogger(ScheduledRuns.class);
 
-	/** Not a monitor, because waiting on one pins a virtual thread. */
+	/** This is not a monitor, because waiting on one pins a virtual thread. */
 	private final ReentrantLock lock = new ReentrantLock();
 
 	private final Condition lateRunEnded = this.lock.newCondition();
@@ -101,6 +101,8 @@ final class ScheduledRuns {
 		Occurrence fired = Occurrence.of(this.schedules, this.clock);
 		this.lock.lock();
 		try {
+			// A late run is submitted separately from the schedule, so the scheduler does
+			// not keep this trigger from overlapping it.
 			while (this.lateRunActive) {
 				this.lateRunEnded.awaitUninterruptibly();
 			}
@@ -115,6 +117,9 @@ final class ScheduledRuns {
 				deferOccurrence(occurrence);
 				return null;
 			}
+			// Check for a duplicate only if the job has just moved here, or another
+			// member has run it since. Otherwise, a run recorded by a member whose clock
+			// was ahead would suppress every trigger up to that time.
 			boolean takesOver = !this.wasOwnerAtLastTrigger || !Objects.equals(last, this.lastKnownRun);
 			this.wasOwnerAtLastTrigger = true;
 			this.lastKnownRun = last;
@@ -199,7 +204,8 @@ final class ScheduledRuns {
 			}
 			if (this.skipIfMissed) {
 				clearPendingAndReportSkipped(countMissedTriggersBefore(due) + 1);
-				// or each later owner would count it again
+				// Record the skipped trigger as a run. Otherwise, each later owner would
+				// count it as skipped again.
 				shareTime("", due.time());
 				return false;
 			}
