@@ -266,8 +266,8 @@ public final class UserEvents {
 
 	/**
 	 * Counts the Lamport times that have become too old for the buffer without an event
-	 * having arrived. The event clock advances only for events, so each such gap is an
-	 * event that can no longer be delivered.
+	 * having arrived. Such a gap usually means a lost event, but it can also be a time
+	 * that a peer used for {@link #deliverLocally} while it was alone.
 	 */
 	private void reportMissedEvents() {
 		long missing = takeMissedCountBefore(this.buffer.oldestAcceptedTime());
@@ -322,9 +322,9 @@ public final class UserEvents {
 
 	/**
 	 * Applies the events of a push/pull. Events that are new to a settled member probably
-	 * come from the other side of a partition and are new to its peers too, so a small
-	 * number of them is gossiped, with their age. A member that has just started is only
-	 * catching up.
+	 * come from the other side of a partition and are new to its peers too, so they are
+	 * gossiped with their age if they all fit into one packet. Nothing is gossiped from
+	 * the first state, because the member is only catching up.
 	 * @param join whether the push/pull is part of a join; a peer's periodic push/pull
 	 * may arrive first
 	 * @param ignoreOld whether this member is joining and ignores earlier events, even

@@ -132,9 +132,10 @@ final class StateExchange {
 		}
 		this.intentRules.merge(remote);
 		this.events.merge(remote, join, this.joinsIgnoringOldEvents > 0 || this.ignoreOldEventsInNextMerge);
-		// Only the first state determines which events are old. The join may still be
-		// waiting for a slow seed, whose reply would otherwise cause the events published
-		// in the meantime to be ignored.
+		// During the initial join, only the first state determines which events are old.
+		// That join may still be waiting for a slow seed. Without this reset, the late
+		// reply, or a join by another member, would cause events published in the
+		// meantime to be ignored.
 		this.ignoreOldEventsInNextMerge = false;
 		this.outgoingEvents.onStateExchanged();
 	}

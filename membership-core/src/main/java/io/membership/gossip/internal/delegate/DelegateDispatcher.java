@@ -76,14 +76,18 @@ public final class DelegateDispatcher {
 	}
 
 	/**
-	 * Returns the log level for member changes. A protocol layer logs them itself, so
-	 * they would otherwise be logged twice.
+	 * Returns the log level for member changes. It is DEBUG if there is a protocol layer,
+	 * which already logs them at INFO.
 	 */
 	public Level memberChangeLogLevel() {
 		return this.hasProtocolLayer ? Level.DEBUG : Level.INFO;
 	}
 
-	/** Returns whether joins are not logged individually at present. Thread-safe. */
+	/**
+	 * Returns whether a join that adds many members is being merged. During that time,
+	 * new members are not logged individually, and the protocol layer adopts only the
+	 * clocks of the remote state. Thread-safe.
+	 */
 	public boolean isJoiningLargeCluster() {
 		return this.joiningLargeCluster;
 	}
@@ -206,9 +210,10 @@ public final class DelegateDispatcher {
 	}
 
 	/**
-	 * Calls the protocol layer. A failure to handle a member change is rethrown, because
-	 * nothing would repair the layer's member list afterward. Any other failure is only
-	 * logged and counted, since it is no worse than a lost packet.
+	 * Calls the protocol layer. An exception from a member change is rethrown to stop the
+	 * member, because nothing would repair the layer's member list afterward. An
+	 * exception from any other notice is only logged and counted, since it is no worse
+	 * than a lost packet.
 	 */
 	private void notifyLayer(Notice notice) {
 		try {

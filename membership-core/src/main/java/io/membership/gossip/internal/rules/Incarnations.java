@@ -1,8 +1,8 @@
 package io.membership.gossip.internal.rules;
 
 /**
- * Rules for incarnation numbers, which are unsigned 32-bit values on the wire and never
- * wrap around. Pure functions.
+ * Rules for incarnation numbers, which are unsigned 32-bit values on the wire and are
+ * compared without wraparound. Pure functions.
  * <p>
  * Only a node itself raises its incarnation, to refute a suspicion, so it could never
  * refute one that carries the maximum value (memberlist issue 358). The top of the range

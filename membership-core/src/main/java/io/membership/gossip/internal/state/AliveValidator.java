@@ -101,8 +101,8 @@ public final class AliveValidator {
 		if (!isAddressAllowed(address)) {
 			return GossipDrop.ADDRESS_NOT_ALLOWED;
 		}
-		// A forged incarnation near the maximum would make the node's real messages look
-		// stale, so a reserved one counts only if the node itself has reported it.
+		// The node would reject a forged jump to a reserved incarnation instead of
+		// refuting it, so such an incarnation counts only if the node itself reports it.
 		if (Incarnations.isReserved(alive.incarnation()) && !matchesPeerSelfReport(alive)) {
 			verifyByPushPull(address);
 			return GossipDrop.INCARNATION_RESERVED;

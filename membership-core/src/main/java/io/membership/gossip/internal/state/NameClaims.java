@@ -31,7 +31,7 @@ import org.slf4j.event.Level;
  * when due, because the claimant may not repeat it soon.
  * <p>
  * If the known address proves that the holder is gone, the holder is declared failed and
- * the name moves immediately, so that members that restart with new or swapped addresses
+ * the reclaim time is skipped, so that members that restart with new or swapped addresses
  * rejoin quickly. With a reclaim time of zero, a name moves only after a leave, and
  * without a ping. Confined to the event loop.
  */

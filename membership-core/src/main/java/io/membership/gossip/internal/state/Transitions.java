@@ -80,8 +80,8 @@ public final class Transitions {
 	void markAlive(NodeRecord node, Message.Alive alive, InetSocketAddress address) {
 		if (hasRestarted(node, alive)) {
 			// The node restarted before its exit was noticed, so report the end of the
-			// earlier run first. This failure is not gossiped, because every member
-			// infers it from the same alive message.
+			// earlier run first. This failure is not gossiped, because peers that track
+			// run IDs infer it from the same alive message.
 			markFailedOrLeft(node,
 					new Message.Dead(node.incarnation(), node.name, this.context.name(), node.latestRunId()));
 		}
@@ -131,9 +131,10 @@ public final class Transitions {
 	}
 
 	/**
-	 * Only a run ID above the highest one seen counts as a restart. A delayed message
-	 * from an earlier run can have a higher incarnation and be accepted. If any change of
-	 * run counted, that message and its refutation would each report a false restart.
+	 * Only a run ID above the highest one seen since the node last joined counts as a
+	 * restart. A delayed message from an earlier run can have a higher incarnation and be
+	 * accepted. If any change of run counted, that message and its refutation would each
+	 * report a false restart.
 	 */
 	private boolean hasRestarted(NodeRecord node, Message.Alive alive) {
 		return !this.context.isSelf(node.name) && node.isPresentInEarlierRunThan(alive);

@@ -268,7 +268,8 @@ public final class Reconnector {
 
 	private void onMemberGone(InetSocketAddress address) {
 		// When the last live seed is gone, reschedule the pending round with the shorter
-		// interval. A restarted seed does not know this member and waits to be contacted.
+		// interval. A restarted seed may not remember this member, and could otherwise
+		// stay alone until the next regular round.
 		if (this.seedAddresses.contains(address) && hasNoLiveSeed() && this.joined && this.seedTimerToken != null) {
 			scheduleNextSeedRound();
 		}

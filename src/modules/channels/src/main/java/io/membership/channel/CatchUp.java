@@ -107,7 +107,11 @@ final class CatchUp {
 		this.nextRequestAtNanos = this.transferDeadlineNanos;
 	}
 
-	/** Asks for the next page, unless this one was useless and no caller is waiting. */
+	/**
+	 * Asks for the next page if this one has changed the state. Otherwise, ends the
+	 * attempt unless a caller is waiting for it, because another request could fetch the
+	 * same page again.
+	 */
 	void onPageMerged(boolean changed) {
 		if (changed) {
 			start(REMAINING_PAGES_TIMEOUT_NANOS);

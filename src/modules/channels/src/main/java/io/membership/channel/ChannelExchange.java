@@ -404,6 +404,8 @@ final class ChannelExchange {
 		this.stateCalls.merge(difference, (changed) -> {
 			then.run();
 			if (page) {
+				// A state without a digest has no next page. Another request would fetch
+				// the whole state again.
 				this.catchUp.onPageMerged(changed && this.stateCalls.hasDigest());
 			}
 			if (changed) {

@@ -132,8 +132,9 @@ final class Poller {
 	}
 
 	/**
-	 * The time after which peers may have declared a silent member failed: the minimum
-	 * suspicion timeout.
+	 * Returns the time after which peers may have declared a silent member failed. This
+	 * is the minimum suspicion timeout of a small cluster, but at least a few poll
+	 * intervals, so that a late poll does not count as a pause.
 	 */
 	private static long computeMaxPauseNanos(MemberlistConfig config) {
 		return Math.max(MAX_MISSED_POLLS * Coordination.POLL_INTERVAL.toNanos(),
@@ -237,7 +238,11 @@ final class Poller {
 		}
 	}
 
-	/** Reports that a job is running now, or with the next poll if there are many. */
+	/**
+	 * Broadcasts immediately that this member is running a job, so that peers do not take
+	 * it over. If many runs have started since the last poll, the report waits for the
+	 * next one, which limits the traffic.
+	 */
 	void broadcastReportSoon() {
 		if (this.reportsSinceLastPoll.incrementAndGet() <= MAX_REPORTS_BETWEEN_POLLS) {
 			this.runtime.execute(() -> broadcastReport(false));
@@ -358,9 +363,9 @@ final class Poller {
 	}
 
 	private void broadcastReport(boolean release) {
-		// A new member reports FORMING only once it has caught up. Peers assign no keys
-		// to a member that reports no quorum, so a brief FORMING report at startup would
-		// move its keys away and back again.
+		// A new member reports FORMING only once it has caught up. Peers assign keys to a
+		// member that has sent no report, but not to one that reports no quorum. A brief
+		// FORMING report at startup would therefore move its keys away and back again.
 		if (this.channel != null && (this.caughtUp || this.quorumTracker.stateWithoutGrace() != QuorumState.FORMING)) {
 			this.reports.broadcastChanges(this.channel, this.quorumTracker.stateWithoutGrace(),
 					this.jobRegistry.jobs.values(), release);

@@ -50,8 +50,8 @@ final class SendWindow {
 	private static final long MAX_PROBE_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
 
 	/**
-	 * The warning is delayed for longer than it takes to declare a silent member failed,
-	 * so that a crash does not trigger it.
+	 * The warning is delayed for longer than it usually takes to declare a silent member
+	 * failed, so that a crash is not reported as a blocked receiver.
 	 */
 	private static final long NO_PROGRESS_WARNING_NANOS = Duration.ofSeconds(30).toNanos();
 

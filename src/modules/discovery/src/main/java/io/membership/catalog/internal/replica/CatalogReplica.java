@@ -111,8 +111,9 @@ public final class CatalogReplica implements ReplicatedState {
 	 * over
 	 */
 	public void startEpoch(@Nullable CatalogReplica before) {
-		// This is higher than any earlier epoch unless the clock was set back. In that
-		// case, refuteIfConflicting raises it when a peer sends the earlier record.
+		// If the clock was set back, this epoch may be lower than an earlier one. It is
+		// raised later if it predates the run ID (onLocalMemberChanged), or if a peer
+		// sends the earlier record (refuteIfConflicting).
 		long epoch = (this.runtime.wallClock().toEpochMilli() << EPOCH_RANDOM_BITS)
 				| this.runtime.random().nextInt(1 << EPOCH_RANDOM_BITS);
 		if (before != null) {
@@ -341,6 +342,9 @@ public final class CatalogReplica implements ReplicatedState {
 	/** Returns whether the record of a member comes from an earlier run. */
 	private boolean hasRestarted(@Nullable ClusterMember before, ClusterMember member) {
 		OwnerRecord record = this.records.get(member.name());
+		// A lower run ID means that the member has restarted with its clock set back. The
+		// epoch of its old record does not predate that run, so the epoch check alone
+		// would keep the old services visible.
 		boolean clockSetBack = before != null && MemberDetails.of(before).runId() > MemberDetails.of(member).runId();
 		return record != null && (clockSetBack || isFromEarlierRun(record.epoch(), member));
 	}

@@ -118,8 +118,9 @@ final class ScheduledRuns {
 				return null;
 			}
 			// Check for a duplicate only if the job has just moved here, or another
-			// member has run it since. Otherwise, a run recorded by a member whose clock
-			// was ahead would suppress every trigger up to that time.
+			// member has run it since the previous trigger. If every trigger were
+			// checked, a run recorded by a member whose clock was ahead would suppress
+			// all triggers up to that time.
 			boolean takesOver = !this.wasOwnerAtLastTrigger || !Objects.equals(last, this.lastKnownRun);
 			this.wasOwnerAtLastTrigger = true;
 			this.lastKnownRun = last;
