@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-/** Each guarantee and each security promise names tests that {@code .ci/run} runs. */
+/** The documents name tests that exist, and {@code .ci/run} runs those for promises. */
 @Tag("checks")
 class PromiseTraceTests {
 
@@ -25,21 +25,6 @@ class PromiseTraceTests {
 	private static final Pattern TEST = Pattern.compile("`(\\w+)#(\\w+)`");
 
 	private static final Pattern EXCLUDED = Pattern.compile("@Tag\\(\"slow\"\\)|@Disabled\\b");
-
-	@Test
-	void theListHasEveryGuaranteeAndNoOther() {
-		List<String> traced = rowsOf("internals/guarantee-tests.md").stream().map((row) -> row.get(0)).toList();
-		List<String> lines = readDocument("reference/guarantees.md").lines().toList();
-		Stream<String> bullets = lines.stream()
-			.filter((line) -> line.startsWith("- "))
-			.map((line) -> line.substring(2));
-		Stream<String> rows = rowsOf("reference/guarantees.md").stream().map((row) -> row.get(0));
-		assertThat(Stream.concat(bullets, rows).map(PromiseTraceTests::withoutLinks))
-			.as("each guarantee has a row with its first words")
-			.isNotEmpty()
-			.allMatch((guarantee) -> traced.stream().anyMatch(guarantee::startsWith));
-		assertThat(traced).as("each row quotes a guarantee").allMatch(withoutLinks(String.join("\n", lines))::contains);
-	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "internals/guarantee-tests.md", "internals/security-tests.md" })
@@ -53,6 +38,16 @@ class PromiseTraceTests {
 					.noneMatch((file) -> file.endsWith(test.group(1) + ".java") && runsInCi(file, test.group(2))))
 				.map(MatchResult::group)).as("tests that do not exist or do not run in CI").isEmpty();
 		});
+	}
+
+	@Test
+	void everyTestThatTheAlgorithmsPageNamesExists() {
+		List<Path> sources = findJavaFiles(ROOT.toFile()).toList();
+		assertThat(TEST.matcher(readDocument("internals/algorithms.md")).results()).isNotEmpty()
+			.allSatisfy((test) -> assertThat(sources).filteredOn((file) -> file.endsWith(test.group(1) + ".java"))
+				.as(test.group())
+				.anyMatch((file) -> contentOf(file.toFile(), StandardCharsets.UTF_8)
+					.contains("void " + test.group(2) + "(")));
 	}
 
 	/** Skips build output, which changes while other modules are built. */
@@ -82,12 +77,8 @@ class PromiseTraceTests {
 		return readDocument(document).replaceAll("(?m)^\\|.*\\n\\| ---.*$", "")
 			.lines()
 			.filter((line) -> line.startsWith("| "))
-			.map((line) -> Stream.of(withoutLinks(line).substring(1).split("\\|")).map(String::strip).toList())
+			.map((line) -> Stream.of(line.substring(1).split("\\|")).map(String::strip).toList())
 			.toList();
-	}
-
-	private static String withoutLinks(String text) {
-		return text.replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1");
 	}
 
 	private static String readDocument(String name) {

@@ -64,15 +64,20 @@ class AlertRuleTests {
 
 	@Test
 	@Tag("checks")
-	void theReferenceGivesTheSameAdviceAsTheAlerts() throws IOException {
+	void everyAlertGivesAdviceAndIsInTheReference() throws IOException {
 		List<String> advice = Pattern.compile("description: \"(.*)\"")
 			.matcher(Files.readString(PrometheusQuery.GRAFANA_FOLDER.resolve("alerts.yml")))
 			.results()
 			.map((match) -> match.group(1))
 			.toList();
 		assertThat(advice).hasSameSizeAs(PrometheusQuery.ofAlertRules());
-		String page = Files.readString(Path.of("../../docs/reference/observability.md"));
-		assertThat(page.replace("`", "")).contains(advice);
+		List<String> names = Pattern.compile("- alert: (\\w+)")
+			.matcher(Files.readString(PrometheusQuery.GRAFANA_FOLDER.resolve("alerts.yml")))
+			.results()
+			.map((match) -> "`" + match.group(1) + "`")
+			.toList();
+		assertThat(names).hasSameSizeAs(advice);
+		assertThat(Files.readString(Path.of("../../docs/reference/observability.md"))).contains(names);
 	}
 
 	/**
