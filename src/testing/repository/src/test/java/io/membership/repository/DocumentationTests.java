@@ -81,7 +81,10 @@ class DocumentationTests {
 					+ "lan / wan / local profiles. A duration without a unit is in milliseconds.\n\n"
 					+ "At startup, an unknown key is logged as a warning with its origin. "
 					+ "An unknown key under `encryption` or `ssl`\nstops the startup, and so does a feature whose "
-					+ "module is missing.\n");
+					+ "module is missing.\n\n"
+					+ "The [common properties](#common-properties) that need no optional module are [stable](artifacts.md#api-stability), "
+					+ "as are the security settings: `encryption.*`, `ssl.*`, and `transport.cidrs-allowed`. "
+					+ "All other properties can change in any minor version.\n");
 		Map<String, Property> properties = new TreeMap<>();
 		ConfigurationMetadata.properties().forEach((property) -> properties.put(property.name(), property));
 		assertThat(COMMON).hasSize(18).isSubsetOf(properties.keySet());
