@@ -2,6 +2,7 @@ package io.membership.cluster;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
@@ -18,9 +19,23 @@ class EarlierRunLeaveTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
 	void aRestartedMemberIsNotReportedAsLeftWhenAWitnessOfItsLeaveReturns(long seed) {
+		assertRestartIsNotReportedAsLeft(seed, 0);
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	void anEarlierRunsLeaveAtTheSameAddressIsIgnoredDespiteAHigherIncarnation(long seed) {
+		assertRestartIsNotReportedAsLeft(seed, 5);
+	}
+
+	private static void assertRestartIsNotReportedAsLeft(long seed, int tagChanges) {
 		SimulatedCluster world = SimulatedCluster.of(3).seed(seed).start();
 		SimulatedMember observer = world.members().get(0);
 		SimulatedMember leaver = world.members().get(1);
+		for (int i = 0; i < tagChanges; i++) {
+			leaver.setTags(Map.of("version", Integer.toString(i)));
+			world.advance(Duration.ofSeconds(1));
+		}
 		leaver.stop();
 		world.advance(Duration.ofSeconds(5));
 		world.partition(world.members().get(2));
