@@ -88,7 +88,7 @@ class GuardTests {
 			return threadPerTask ? simple : new ThreadPoolTaskScheduler();
 		});
 		start(Scheduling.class, Hourly.class);
-		await("the missed trigger").until(() -> output.toString().contains("has no owner"));
+		await("the missed trigger").until(() -> output.toString().contains(missedTriggerMessage(Hourly.class)));
 		this.context.getBean(Hourly.class).run();
 		assertThat(this.probe.events).isEmpty();
 		this.ownership.held = true;
@@ -115,7 +115,7 @@ class GuardTests {
 	void aDirectCallOfAScheduledMethodIsNeitherDeferredNorCovered(CapturedOutput output) {
 		start(Scheduling.class, Yearly.class);
 		this.context.getBean(Yearly.class).run();
-		assertThat(output).doesNotContain("has no owner");
+		assertThat(output).doesNotContain(missedTriggerMessage(Yearly.class));
 		this.ownership.held = true;
 		this.probe.finish.countDown();
 		this.context.getBean(Yearly.class).run();
@@ -147,7 +147,7 @@ class GuardTests {
 		this.context.registerBean(PlatformTransactionManager.class, () -> transactions);
 		this.context.registerBean("taskExecutor", Executor.class, () -> new SimpleAsyncTaskExecutor("async-"));
 		start(Scheduling.class, configuration, InBackground.class);
-		await("the missed trigger").until(() -> output.toString().contains("has no owner"));
+		await("the missed trigger").until(() -> output.toString().contains(missedTriggerMessage(InBackground.class)));
 		this.ownership.held = true;
 		await("the late run").until(() -> !this.probe.events.isEmpty());
 		this.probe.finish.countDown();
@@ -260,6 +260,14 @@ class GuardTests {
 			.getPropertySources()
 			.addFirst(new MapPropertySource("test", Map.of("spring.aop.proxy-target-class", "false")));
 		assertThatThrownBy(() -> start(Hidden.class)).rootCause().hasMessageContaining("interface-based proxy");
+	}
+
+	/**
+	 * Names the bean, because the output can contain a trigger of an earlier test:
+	 * Spring's fallback scheduler does not wait for its thread when the context closes.
+	 */
+	private static String missedTriggerMessage(Class<?> bean) {
+		return bean.getSimpleName() + ".run cannot run now, because job 'billing' has no owner";
 	}
 
 	private CompletableFuture<Boolean> callInBackground() {
