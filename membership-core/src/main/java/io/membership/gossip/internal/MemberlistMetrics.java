@@ -343,7 +343,8 @@ public final class MemberlistMetrics {
 		/** No answer: the member is suspected. */
 		FAILED,
 		/**
-		 * No answer, but the local member was paused meanwhile, so the probe is ignored.
+		 * No answer, but the probe is ignored, because the local member was paused
+		 * meanwhile or the probed name has moved to another address.
 		 */
 		VOID
 
