@@ -36,6 +36,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: "orders"
       app.kubernetes.io/instance: "orders"
+      app.kubernetes.io/component: member
 ---
 # The seeds: all pods of the cluster. They are listed before they are ready, because members may wait for each other.
 apiVersion: v1

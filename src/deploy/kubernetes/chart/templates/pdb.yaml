@@ -8,4 +8,5 @@ spec:
   unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels: {{- include "membership.releaseSelector" . | nindent 6 }}
+      app.kubernetes.io/component: member
 {{- end }}

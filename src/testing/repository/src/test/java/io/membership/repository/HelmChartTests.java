@@ -96,6 +96,8 @@ class HelmChartTests {
 		assertThat(pod.at("/spec/topologySpreadConstraints").findValuesAsString("topologyKey"))
 			.containsExactly("kubernetes.io/hostname", "topology.kubernetes.io/zone");
 		assertThat(selected("pdb/orders-member", "/spec/selector/matchLabels")).isEqualTo(names(pods));
+		assertThat(get("pdb/orders-member").at("/spec/selector"))
+			.isEqualTo(get("deployment/orders").at("/spec/selector"));
 	}
 
 	@Test
