@@ -107,7 +107,7 @@ public final class Owners {
 
 	/**
 	 * Returns the candidate that has been running longest, according to each member's own
-	 * clock. Members that announce no start time follow, sorted by name. These are
+	 * clock. Members that announce no start time follow, sorted by name. These include
 	 * members without {@code membership-channels}, such as Serf agents, and all members
 	 * that use memberlist's protocol.
 	 * <p>

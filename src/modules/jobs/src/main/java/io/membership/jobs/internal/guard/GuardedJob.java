@@ -191,7 +191,7 @@ public final class GuardedJob {
 		/** No member started it. */
 		SKIPPED,
 
-		/** It was started, and interrupted because this member lost the job. */
+		/** It was interrupted, because this member lost the job or was shutting down. */
 		INTERRUPTED
 
 	}
