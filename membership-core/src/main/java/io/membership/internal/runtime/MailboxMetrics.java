@@ -53,7 +53,7 @@ public final class MailboxMetrics {
 		return this.errors.get();
 	}
 
-	/** Counts an exception that application code has thrown. */
+	/** Counts an exception that a listener or delegate has thrown. */
 	public void recordFailure() {
 		this.errors.incrementAndGet();
 	}

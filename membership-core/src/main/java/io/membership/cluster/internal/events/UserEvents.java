@@ -298,7 +298,10 @@ public final class UserEvents {
 		return missing;
 	}
 
-	/** Returns the events for a push/pull: always the whole buffer, as Serf expects. */
+	/**
+	 * Returns all buffered events for a push/pull. The list is padded to the buffer size
+	 * to match what Serf sends, although receivers skip the empty slots.
+	 */
 	public List<SerfMessage.@Nullable EventSlot> slotsForPushPull() {
 		List<SerfMessage.@Nullable EventSlot> slots = new ArrayList<>(this.context.config().events().buffer());
 		long now = this.context.now();

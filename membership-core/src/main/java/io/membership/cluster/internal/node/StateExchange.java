@@ -97,8 +97,8 @@ final class StateExchange {
 	byte[] encodeLocalState() {
 		List<String> left = new ArrayList<>();
 		this.members.withStatus(MemberStatus.LEFT).forEach((entry) -> {
-			// Omit a member for which a newer join is known or whose name has a claimant.
-			// A Serf agent would apply the leave to the member's next run.
+			// Omit a member whose latest known intent is not a leave, or whose name has a
+			// claimant. A Serf agent could apply the leave to the member's next run.
 			if (entry.status().hasLeaveIntent() && !this.hasPendingNameClaim.test(entry.name())) {
 				left.add(entry.name());
 			}

@@ -3,9 +3,9 @@ package io.membership.gossip.internal.node;
 import io.membership.ConfigException;
 
 /**
- * How members learn which others support channels. With Serf's protocol a member has a
- * tag until it closes its last channel; with memberlist's, every member counts as one
- * that supports channels.
+ * How members learn which others support channels. With Serf's protocol, a member
+ * announces its run ID in a tag, and negates it when it closes its last channel. With
+ * memberlist's, every member counts as one that supports channels.
  */
 
 public interface ChannelSupport {

@@ -269,7 +269,8 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 
 	/**
 	 * Starts the timers of the parts. Called on the event loop.
-	 * @param metadata the metadata that the application provides, if it has a delegate
+	 * @param metadata the metadata from the protocol layer or the application's delegate;
+	 * {@code null} if there is neither
 	 */
 	void start(byte @Nullable [] metadata) {
 		if (this.previousRunTable != null) {

@@ -85,8 +85,8 @@ public final class LocalMember {
 	 * Announces this member at startup. After a restart within the same process, the
 	 * member inherits the table of its previous run. It then resumes the suspicions and
 	 * reconnection attempts, and continues from its last incarnation.
-	 * @param metadata the metadata that the application provides now; {@code null} to
-	 * keep that of the earlier run, or of the settings
+	 * @param metadata the metadata that the layer or the application provides now;
+	 * {@code null} to keep that of the earlier run, or of the settings
 	 */
 	public void announceAtStart(byte @Nullable [] metadata) {
 		// Use up the first permit. A restarted member routinely refutes the failure or
