@@ -45,9 +45,8 @@ public final class GuardedJob {
 
 	/** Returns whether this member is the owner, even if it is handing the job over. */
 	public boolean isOwnedLocally() {
-		return this.job.owner()
-			.filter((owner) -> owner.name().equals(this.runtime.node().membership().name()))
-			.isPresent();
+		String localName = this.runtime.node().membership().name();
+		return this.job.owner().filter((owner) -> owner.name().equals(localName)).isPresent();
 	}
 
 	boolean hasOwner() {
@@ -116,13 +115,9 @@ public final class GuardedJob {
 
 	/** Starts a call on the current thread, if this member may. */
 	synchronized @Nullable Call tryBeginCall(String method) {
-		Optional<Job.Run> run = tryStartRun();
-		if (run.isEmpty()) {
-			return null;
-		}
-		Call call = new Call(method, run.get());
-		this.runningCalls.add(call);
-		return call;
+		Optional<Call> call = tryStartRun().map((run) -> new Call(method, run));
+		call.ifPresent(this.runningCalls::add);
+		return call.orElse(null);
 	}
 
 	synchronized void acceptCalls() {
