@@ -281,7 +281,8 @@ class ClusterMetersTests {
 	@Test
 	void aHealthyMemberHasAtMost60Series() {
 		bindAll();
-		assertThat(series("membership_")).hasSizeLessThanOrEqualTo(60);
+		assertThat(series("membership_")).as("the series that each instance adds to Prometheus")
+			.hasSizeLessThanOrEqualTo(60);
 	}
 
 	@Test
