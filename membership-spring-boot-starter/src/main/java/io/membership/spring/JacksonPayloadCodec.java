@@ -1,14 +1,18 @@
 package io.membership.spring;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -70,15 +74,19 @@ public final class JacksonPayloadCodec implements PayloadCodec, AopInfrastructur
 			JsonIgnoreProperties ignored = AnnotationUtils.findAnnotation(owner, JsonIgnoreProperties.class);
 			JsonIncludeProperties included = AnnotationUtils.findAnnotation(owner, JsonIncludeProperties.class);
 			Constructor<?> unary = ClassUtils.getConstructorIfAvailable(owner, field.getRawType());
+			Stream<Parameter> soleParameters = Stream.of(owner.getDeclaredConstructors(), owner.getDeclaredMethods())
+				.<Executable>flatMap(Stream::of)
+				.filter((it) -> it.equals(unary) || it.isAnnotationPresent(JsonCreator.class))
+				.flatMap((it) -> (it.getParameterCount() == 1) ? Stream.of(it.getParameters()) : Stream.empty());
 			// If a field, another value's getter, an annotation, the builder or a
-			// constructor's only parameter has the name without "is", renaming would
+			// creator's only parameter has the name without "is", renaming would
 			// lose a value, send an ignored one, or fail.
 			boolean taken = ReflectionUtils.findField(owner, property) != null
 					|| (getter != null && !ClassUtils.isAssignable(Boolean.class, getter.getReturnType()))
 					|| (ignored != null && List.of(ignored.value()).contains(property))
 					|| (included != null && List.of(included.value()).contains(property))
 					|| (reader != null && ReflectionUtils.findField(reader.builder(), property) != null)
-					|| (unary != null && unary.getParameters()[0].getName().equals(property));
+					|| soleParameters.anyMatch((it) -> it.getName().equals(property));
 			return (!taken && ClassUtils.isAssignable(Boolean.class, field.getRawType())) ? new PropertyName(property)
 					: null;
 		}

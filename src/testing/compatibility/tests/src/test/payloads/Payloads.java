@@ -36,6 +36,11 @@ public class Payloads implements Supplier<List<Object>>, UnaryOperator<Object> {
 				new TwoParametersNamedAfterGetters("tea", true),
 				new ParameterNamedAfterField(true, true),
 				new AnnotatedConstructor(true),
+				new NonPublicCreator(true),
+				FactoryCreator.of(true),
+				new CreatorThatNamesTheField(true),
+				new CreatorThatNamesTheGetter(true),
+				LombokValueWithFactory.of(true),
 				new HandWrittenBuilder.Maker().withActive(true).build(),
 				new LombokValue("tea", true, true, true, 3),
 				new LombokValueWithAcronym(true),
@@ -141,6 +146,55 @@ public class Payloads implements Supplier<List<Object>>, UnaryOperator<Object> {
 		@JsonCreator
 		AnnotatedConstructor(@JsonProperty("active") boolean flag) {
 			this.isActive = flag;
+		}
+	}
+
+	@Getter
+	static class NonPublicCreator {
+		private final boolean isActive;
+
+		@JsonCreator
+		NonPublicCreator(boolean active) {
+			this.isActive = active;
+		}
+	}
+
+	@Value
+	static class FactoryCreator {
+		boolean isActive;
+
+		@JsonCreator
+		static FactoryCreator of(boolean active) {
+			return new FactoryCreator(active);
+		}
+	}
+
+	@Getter
+	static class CreatorThatNamesTheField {
+		private final boolean isActive;
+
+		@JsonCreator
+		public CreatorThatNamesTheField(@JsonProperty("isActive") boolean active) {
+			this.isActive = active;
+		}
+	}
+
+	@Getter
+	static class CreatorThatNamesTheGetter {
+		private final boolean isActive;
+
+		@JsonCreator
+		public CreatorThatNamesTheGetter(@JsonProperty("active") boolean active) {
+			this.isActive = active;
+		}
+	}
+
+	@Value
+	static class LombokValueWithFactory {
+		boolean isActive;
+
+		public static LombokValueWithFactory of(boolean active) {
+			return new LombokValueWithFactory(active);
 		}
 	}
 
