@@ -56,7 +56,7 @@ class KotlinApplication(val template: ClusterTemplate, val manual: Steps, val jo
 	@GetMapping("/acquire")
 	fun acquire() = true.also {
 		peer.start()
-		peer.join(listOf("127.0.0.1:${template.self().address().port}")).join()
+		peer.join(listOf("127.0.0.1:${template.self().address().port}"), false).join()
 	}
 
 	/** Ends a running call in one of two ways, and returns what happened. */
