@@ -73,10 +73,10 @@ public final class JacksonPayloadCodec implements PayloadCodec, AopInfrastructur
 			JsonDeserialize reader = owner.getAnnotation(JsonDeserialize.class);
 			JsonIgnoreProperties ignored = AnnotationUtils.findAnnotation(owner, JsonIgnoreProperties.class);
 			JsonIncludeProperties included = AnnotationUtils.findAnnotation(owner, JsonIncludeProperties.class);
-			Constructor<?> unary = ClassUtils.getConstructorIfAvailable(owner, field.getRawType());
 			Stream<Parameter> soleParameters = Stream.of(owner.getDeclaredConstructors(), owner.getDeclaredMethods())
 				.<Executable>flatMap(Stream::of)
-				.filter((it) -> it.equals(unary) || it.isAnnotationPresent(JsonCreator.class))
+				.filter((it) -> it.isAnnotationPresent(JsonCreator.class)
+						|| (it instanceof Constructor && !Modifier.isPrivate(it.getModifiers())))
 				.flatMap((it) -> (it.getParameterCount() == 1) ? Stream.of(it.getParameters()) : Stream.empty());
 			// If a field, another value's getter, an annotation, the builder or a
 			// creator's only parameter has the name without "is", renaming would

@@ -37,6 +37,10 @@ public class Payloads implements Supplier<List<Object>>, UnaryOperator<Object> {
 				new ParameterNamedAfterField(true, true),
 				new AnnotatedConstructor(true),
 				new NonPublicCreator(true),
+				new NonPublicConstructor(true),
+				new InheritedFlag(true),
+				new TwoConstructors(true),
+				new PrivateConstructor(true),
 				FactoryCreator.of(true),
 				new CreatorThatNamesTheField(true),
 				new CreatorThatNamesTheGetter(true),
@@ -155,6 +159,41 @@ public class Payloads implements Supplier<List<Object>>, UnaryOperator<Object> {
 
 		@JsonCreator
 		NonPublicCreator(boolean active) {
+			this.isActive = active;
+		}
+	}
+
+	@Getter
+	static class NonPublicConstructor {
+		private final boolean isActive;
+
+		NonPublicConstructor(boolean active) {
+			this.isActive = active;
+		}
+	}
+
+	static class InheritedFlag extends NonPublicConstructor {
+		public InheritedFlag(boolean active) {
+			super(active);
+		}
+	}
+
+	@Getter
+	@NoArgsConstructor
+	static class TwoConstructors {
+		private boolean isActive;
+
+		TwoConstructors(boolean active) {
+			this.isActive = active;
+		}
+	}
+
+	@Getter
+	@NoArgsConstructor
+	static class PrivateConstructor {
+		private boolean isActive;
+
+		private PrivateConstructor(boolean active) {
 			this.isActive = active;
 		}
 	}
