@@ -65,7 +65,7 @@ final class LostFieldCheck extends ValueSerializerModifier {
 				if (property.hasField()) {
 					unmatched.remove(property.getField());
 				}
-				else {
+				else if (unmatched.stream().noneMatch((field) -> isTransientFieldOf(property, field))) {
 					propertiesWithoutField++;
 				}
 			}
@@ -74,6 +74,11 @@ final class LostFieldCheck extends ValueSerializerModifier {
 		unmatched.removeIf((field) -> isExempt(field) || isIgnored(config, bean, field));
 		return (unmatched.size() > propertiesWithoutField) ? unmatched.stream().map(AnnotatedField::getName).toList()
 				: List.of();
+	}
+
+	/** Jackson does not link a transient field to its property, despite the same name. */
+	private static boolean isTransientFieldOf(BeanPropertyDefinition property, AnnotatedField field) {
+		return field.isTransient() && field.getName().equals(property.getInternalName());
 	}
 
 	private static boolean isRead(BeanPropertyDefinition property) {

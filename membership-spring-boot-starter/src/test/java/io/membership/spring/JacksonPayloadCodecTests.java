@@ -72,6 +72,16 @@ class JacksonPayloadCodecTests {
 	}
 
 	@Test
+	void aTransientPropertyDoesNotHideALostField() {
+		assertRefused(new FlagWithNote(), "[isActive]");
+	}
+
+	@Test
+	void theSourceOfAnApplicationEventDoesNotHideALostField() {
+		assertRefused(new Toggled("shop", true), "[isActive]");
+	}
+
+	@Test
 	void aClassWithoutPropertiesIsRefused() {
 		assertRefused(new Hidden(), "[count]");
 	}
@@ -176,6 +186,20 @@ class JacksonPayloadCodecTests {
 
 	}
 
+	static class FlagWithNote extends Flag {
+
+		private transient String note;
+
+		public String getNote() {
+			return this.note;
+		}
+
+		public void setNote(String note) {
+			this.note = note;
+		}
+
+	}
+
 	static class Hidden {
 
 		int count;
@@ -223,6 +247,21 @@ class JacksonPayloadCodecTests {
 
 		public Opened(Object source) {
 			super(source);
+		}
+
+	}
+
+	public static class Toggled extends ApplicationEvent {
+
+		private final boolean isActive;
+
+		public Toggled(Object source, boolean isActive) {
+			super(source);
+			this.isActive = isActive;
+		}
+
+		public boolean isActive() {
+			return this.isActive;
 		}
 
 	}
