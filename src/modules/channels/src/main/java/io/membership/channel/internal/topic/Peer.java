@@ -24,6 +24,8 @@ final class Peer {
 
 	final String name;
 
+	final long runId;
+
 	/** When the local member learned of this run. */
 	final long knownSinceNanos;
 
@@ -50,9 +52,10 @@ final class Peer {
 
 	private long forwarderExpiresAtNanos;
 
-	Peer(long id, String name, InetSocketAddress address, long knownSinceNanos) {
-		this.id = id;
+	Peer(String name, long runId, InetSocketAddress address, long knownSinceNanos) {
+		this.id = idOf(name, runId);
 		this.name = name;
+		this.runId = runId;
 		this.address = address;
 		this.knownSinceNanos = knownSinceNanos;
 	}

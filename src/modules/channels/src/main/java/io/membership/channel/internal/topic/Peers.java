@@ -94,8 +94,8 @@ final class Peers {
 	}
 
 	/** Finds or creates the peer for a run, and makes it the latest run of its name. */
-	Peer add(String name, long id, InetSocketAddress address) {
-		Peer peer = this.byId.computeIfAbsent(id, (key) -> new Peer(id, name, address, now()));
+	Peer add(String name, long runId, InetSocketAddress address) {
+		Peer peer = this.byId.computeIfAbsent(Peer.idOf(name, runId), (id) -> new Peer(name, runId, address, now()));
 		this.latestByName.put(name, peer);
 		return peer;
 	}

@@ -112,12 +112,16 @@ public final class Topics {
 			}
 			return;
 		}
-		long id = Peer.idOf(state.name(), state.run());
-		if (known != null && known.id != id) {
+		if (known != null && state.run() > known.runId) {
 			changePeerStatus(known, MemberStatus.LEFT);
 		}
-		if (status.isPresent() || (known != null && known.id == id)) {
-			Peer peer = this.peers.add(state.name(), id, address);
+		else if (known != null && state.run() < known.runId && known.status.isPresent()) {
+			// Either the member has restarted with its clock set back, or this is a late
+			// message that the known run will refute. Retain its messages in case it is.
+			changePeerStatus(known, MemberStatus.FAILED);
+		}
+		if (status.isPresent() || (known != null && known.runId == state.run())) {
+			Peer peer = this.peers.add(state.name(), state.run(), address);
 			peer.address = address;
 			peer.startedBeforeLocalMember = state.run() < this.localRunId;
 			changePeerStatus(peer, status);

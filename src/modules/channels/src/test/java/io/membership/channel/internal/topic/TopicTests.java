@@ -18,10 +18,14 @@ import io.membership.channel.Channels;
 import io.membership.channel.Intruder;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics.Counter;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.QueueKind;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.Tags;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -257,6 +261,35 @@ class TopicTests {
 		awaitFlush(Duration.ofSeconds(1));
 		assertThat(get(2).from(0)).containsExactly(6);
 		assertThat(get(2).lost).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aLateAliveMessageFromAnEarlierRunOnlyDelaysTheMessagesForTheCurrentRun(boolean relayedByAgent) {
+		// Only Serf's protocol has the tag that carries a run ID through an agent.
+		this.cluster = SimulatedCluster.of(2).start();
+		this.cluster.members().forEach((member) -> this.endpoints.add(new Endpoint(member)));
+		this.cluster.advance(Duration.ofSeconds(3));
+		Message.NodeState current = stateOfReceiver();
+		long earlierRun = current.run() - 1;
+		Message.Alive late = new Message.Alive(current.incarnation() + 5, current.name(), current.addr(),
+				current.port(), Tags.encode(Map.of("_ms", Long.toString(earlierRun, 36)), 5), current.vsn(),
+				relayedByAgent ? 0 : current.extensions(), relayedByAgent ? 0 : earlierRun);
+		this.cluster.simulation().network().cut(get(1).member.address(), get(0).member.address());
+		Transport relay = Intruder.bind(this.cluster);
+		relay.runtime().execute(() -> relay.sendPacket(get(0).member.address(), MessageCodec.encode(late), null));
+		this.cluster.advance(Duration.ofMillis(10));
+		assertThat(stateOfReceiver().run()).isEqualTo(earlierRun);
+		get(0).send(3, 10);
+		this.cluster.advance(Duration.ofMillis(10));
+		this.cluster.heal();
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(stateOfReceiver().run()).isEqualTo(current.run());
+		assertEverythingArrived();
+	}
+
+	private Message.NodeState stateOfReceiver() {
+		return ((DefaultMember) get(0).member.memberlist().gossipMember(get(1).member.name()).orElseThrow()).state();
 	}
 
 	@Test
