@@ -54,7 +54,8 @@ final class LostFieldCheck extends ValueSerializerModifier {
 	 * {@code setActive} stores into {@code isActive}. Each property without a field is
 	 * therefore assumed to cover one field without a property. If there are more such
 	 * fields than properties, any of them could be lost, so all are returned. This count
-	 * misses a loss if such a property is computed, or stores into an ignored field.
+	 * misses a loss if such a property is computed, or stores into an ignored field or a
+	 * transient one with another name.
 	 */
 	private static List<String> findLostFields(SerializationConfig config, BeanDescription bean) {
 		List<AnnotatedField> unmatched = new ArrayList<>();

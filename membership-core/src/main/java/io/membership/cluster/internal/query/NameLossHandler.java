@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * The member only detaches from the network, because a leave would apply to the other
  * node. It checks the other node every few seconds, so that a replacement joins soon
  * after its predecessor has stopped. If it rejoins and soon loses the name again, for
- * example because it cannot reach that node, the first check backs off exponentially.
+ * example because that node was only briefly unreachable, the first check backs off
+ * exponentially.
  */
 public final class NameLossHandler {
 

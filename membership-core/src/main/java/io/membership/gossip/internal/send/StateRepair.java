@@ -35,7 +35,10 @@ public final class StateRepair {
 
 	private final PacketBudget budget;
 
-	/** Requests have their own budget, so that they cannot crowd out corrections. */
+	/**
+	 * Requests have their own budget, so that they cannot crowd out this member's
+	 * corrections.
+	 */
 	private final PacketBudget requestBudget;
 
 	public StateRepair(NodeContext context, MemberTable table, PacketSender sender) {

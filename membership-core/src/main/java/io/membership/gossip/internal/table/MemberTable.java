@@ -254,7 +254,8 @@ public final class MemberTable {
 
 	/**
 	 * Returns whether a present member is not known to run this library: a Serf agent, a
-	 * Go member, or one that has only been heard of through them.
+	 * Go member, or one without the channels tag that has only been heard of through
+	 * them.
 	 */
 	public boolean hasThirdPartyMembers() {
 		return this.thirdPartyMemberCount > 0;

@@ -90,7 +90,7 @@ final class MemberReports implements ReplicatedState {
 	/** Returns the report of a member's current run, if there is one. Thread-safe. */
 	@Nullable Report reportOf(ClusterMember member) {
 		Report report = this.reports.get(member.name());
-		// With memberlist's protocol, members announce no run ID, so their latest report
+		// With memberlist's protocol, a ClusterMember has no run ID, so its latest report
 		// is assumed to be current.
 		boolean current = report != null && MemberDetails.of(member).supportsChannels()
 				&& (!MemberDetails.of(member).hasRunId() || MemberDetails.of(member).runId() == report.runId());

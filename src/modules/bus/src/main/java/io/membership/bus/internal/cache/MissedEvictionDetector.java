@@ -71,7 +71,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 
 	private final String scopeHash;
 
-	/** The live members that have announced the same scope. */
+	/** The members with the same scope whose departure has not cleared the caches yet. */
 	private final Set<String> membersInScope = ConcurrentHashMap.newKeySet();
 
 	private final AtomicBoolean tagFailureLogged = new AtomicBoolean();

@@ -34,7 +34,7 @@ final class Peer {
 	/** Whether this run started before the local one, by the wall clocks. */
 	boolean startedBeforeLocalMember;
 
-	/** {@code LEFT} also stands for a run that a restart has replaced. */
+	/** {@code LEFT} also stands for a run that one with a higher run ID has replaced. */
 	MemberStatus status = MemberStatus.LEFT;
 
 	/** Whether it has sent a packet to the current run of the local member. */

@@ -47,7 +47,7 @@ final class Peers {
 
 	private final Map<Long, Peer> byId = new LinkedHashMap<>();
 
-	/** The latest run of each name. */
+	/** The most recently announced run of each name. */
 	private final Map<String, Peer> latestByName = new HashMap<>();
 
 	private final List<Peer> present = new ArrayList<>();

@@ -147,8 +147,8 @@ final class ReceiveStream {
 
 	/**
 	 * Returns whether this is the sender's first stream on a topic that the local member
-	 * uses. A sender has only one stream for each topic, so later ones are presumably
-	 * forged and must not displace the first.
+	 * uses. A run has only one stream for each topic, so later ones are presumably forged
+	 * and must not displace the first.
 	 */
 	boolean isFirstStreamOfKnownTopic() {
 		return this.firstStreamOfTopic && this.topicLookup.apply(this.id.topic()) != null;
