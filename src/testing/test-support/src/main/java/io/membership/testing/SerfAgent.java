@@ -20,6 +20,14 @@ public final class SerfAgent extends MemberProcess {
 	private static final Pattern ERROR_LINE = Pattern.compile("\\[ERR]|\\[WARN].*(unknown|unsupported|invalid)",
 			Pattern.CASE_INSENSITIVE);
 
+	/**
+	 * At the end of a query, the serf CLI can exit while the agent is still writing to
+	 * it. The agent's next write or read then fails, which says nothing about other
+	 * members.
+	 */
+	private static final Pattern CLI_DISCONNECT = Pattern
+		.compile("agent\\.ipc: (Failed to stream|failed to decode request header: .*connection reset by peer)");
+
 	private final Map<String, Object> config;
 
 	/**
@@ -77,7 +85,7 @@ public final class SerfAgent extends MemberProcess {
 
 	@Override
 	public List<String> errors() {
-		return log().lines().filter(ERROR_LINE.asPredicate()).toList();
+		return log().lines().filter(ERROR_LINE.asPredicate().and(CLI_DISCONNECT.asPredicate().negate())).toList();
 	}
 
 	@Override

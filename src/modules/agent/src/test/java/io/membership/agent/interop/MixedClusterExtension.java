@@ -23,12 +23,11 @@ final class MixedClusterExtension implements ParameterResolver, AfterEachCallbac
 
 	/**
 	 * What the tests provoke: refused operations on keys, conflicts of names, and nodes
-	 * that are killed while they are asked; and what concerns only an agent and the tool,
-	 * which ends before it has read all.
+	 * that are killed while they are asked.
 	 */
-	private static final Pattern PROVOKED = Pattern.compile("Failed to (change primary|remove) key"
-			+ "|agent\\.ipc: Failed to stream|Conflicting address for (double|twin)|Failed fallback ping"
-			+ "|Push/Pull with (?!(one|two|three|red|blue) )\\S+ failed: dial .* connection refused");
+	private static final Pattern PROVOKED = Pattern
+		.compile("Failed to (change primary|remove) key" + "|Conflicting address for (double|twin)|Failed fallback ping"
+				+ "|Push/Pull with (?!(one|two|three|red|blue) )\\S+ failed: dial .* connection refused");
 
 	@Override
 	public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
