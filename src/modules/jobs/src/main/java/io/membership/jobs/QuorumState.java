@@ -13,7 +13,7 @@ public enum QuorumState {
 	FORMING,
 	/** The member sees a quorum. */
 	PRESENT,
-	/** The member had a quorum and has lost it. */
+	/** The member has lost its quorum, or has withdrawn or left before it had one. */
 	LOST;
 
 	/**

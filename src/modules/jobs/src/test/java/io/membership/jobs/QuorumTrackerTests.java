@@ -59,6 +59,15 @@ class QuorumTrackerTests {
 	}
 
 	@Test
+	void aMemberThatWithdrawsBeforeItsFirstQuorumWaitsForTheGracePeriodWhenItReturns() {
+		assertThat(poll(1, new Observation(true, true, false, false, true))).isEqualTo(QuorumState.FORMING);
+		// Its peers fail after its last poll, and it is back before the next one.
+		poll(5, new Observation(true, false, false, false, false));
+		assertThat(poll(10, observation(1, 1))).isEqualTo(QuorumState.LOST);
+		assertThat(poll(1, ALL)).isEqualTo(QuorumState.PRESENT);
+	}
+
+	@Test
 	void aMemberThatHasNotMetTheOthersYetIsForming() {
 		assertThat(poll(60, new Observation(true, true, true, false, true))).isEqualTo(QuorumState.FORMING);
 		assertThat(poll(1, observation(2, 2))).isEqualTo(QuorumState.PRESENT);

@@ -4,8 +4,8 @@ import io.membership.jobs.QuorumStatus;
 
 /**
  * Published when the local member no longer sees enough of its cluster, was paused for so
- * long that others may have declared it failed, or has left the cluster. Stop work that
- * only one part of a split cluster may do.
+ * long that others may have declared it failed, or has left or withdrawn from the
+ * cluster. Stop work that only one part of a split cluster may do.
  * <p>
  * Not published when the application shuts down. To stop the work then, also listen for
  * {@code ContextClosedEvent}.
