@@ -44,7 +44,7 @@ public sealed interface SerfEvent {
 	 *
 	 * @param time its Lamport time, unsigned
 	 * @param name its name, untrusted text
-	 * @param payload its payload
+	 * @param payload its payload; the array is shared, and must not be modified
 	 * @param coalesce whether only the latest event of that name is wanted
 	 * @param traceParent the W3C traceparent header of the sender's span; {@code null} if
 	 * the sender does not trace, or the event arrived through push/pull

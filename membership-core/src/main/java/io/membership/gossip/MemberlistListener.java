@@ -18,7 +18,7 @@ public interface MemberlistListener {
 
 	/**
 	 * Called when a user message has arrived, as for {@link UserDelegate#message}.
-	 * @param message the bytes, owned by the callee
+	 * @param message the bytes; the array is shared, and must not be modified
 	 */
 	default void message(byte[] message) {
 	}

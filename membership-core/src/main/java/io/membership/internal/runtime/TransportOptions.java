@@ -42,7 +42,8 @@ public record TransportOptions(InetSocketAddress bindAddress, Duration streamTim
 	}
 
 	/**
-	 * Returns options with default limits.
+	 * Returns options with fixed limits. A member takes its limits for inbound streams
+	 * from its settings instead, which have other defaults.
 	 * @param bind the address and port to bind
 	 * @param streamTimeout limit for the whole life of an inbound stream
 	 */

@@ -14,7 +14,8 @@ import io.membership.cluster.ClusterConfig;
 public interface ClusterConfigCustomizer {
 
 	/**
-	 * Returns the changed settings.
+	 * Returns the changed settings. Derive them from the given ones, because new settings
+	 * lack the values of all properties, including the cluster name.
 	 * @param config the settings so far
 	 * @return the settings to use
 	 */

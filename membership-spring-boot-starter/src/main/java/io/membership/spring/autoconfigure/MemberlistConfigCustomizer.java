@@ -13,7 +13,8 @@ import io.membership.gossip.MemberlistConfig;
 public interface MemberlistConfigCustomizer {
 
 	/**
-	 * Returns the changed settings.
+	 * Returns the changed settings. Derive them from the given ones, because new settings
+	 * lack the values of all properties, including the cluster name.
 	 * @param config the settings so far
 	 * @return the settings to use
 	 */

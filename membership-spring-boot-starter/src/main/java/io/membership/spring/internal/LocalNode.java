@@ -87,7 +87,8 @@ public record LocalNode(InternalMembership membership) {
 	}
 
 	/**
-	 * Numbers of members by status.
+	 * Numbers of members by status. Unlike in the counts of the {@code cluster} endpoint,
+	 * a suspected member is counted twice.
 	 *
 	 * @param alive members that are considered alive, including suspected ones
 	 * @param suspect members that did not answer a probe and have not refuted yet
