@@ -9,8 +9,10 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 import io.membership.MemberStatus;
+import io.membership.PacketProtocol;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -256,6 +258,61 @@ class DirectQueryTests extends ClusterScenario {
 		assertThat(queries(node(1))).isEmpty();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "1000, 300, 0", "2000, 300, 0", "3000, 300, 0", "4000, 300, 0", "4000, 1000, 0", "4000, 3900, 0",
+			"1000, 300, 1400", "2000, 300, 1400", "3000, 1000, 1400", "4000, 1000, 1400", "4000, 3900, 1400" })
+	void aCallWithTwoSecondsLeftAfterAPauseIsAnsweredAndRunsOnce(int pauseMillis, int waitMillis, int handlerMillis) {
+		form(3);
+		node(1).onQuery((query) -> this.simulation.after(Duration.ofMillis(handlerMillis),
+				() -> query.respond(query.payload())));
+		node(1).pause(Duration.ofMillis(pauseMillis));
+		this.world.advance(Duration.ofMillis(pauseMillis - waitMillis));
+		assertThat(answer(ask("n1", bytes("fresh"), Duration.ofMillis(waitMillis + 2000)))).isEqualTo(bytes("fresh"));
+		run(5);
+		assertThat(queries(node(1))).hasSize(1);
+	}
+
+	@Test
+	void aCallThatWasAbandonedDuringAPauseDoesNotRun() {
+		formEchoes(3);
+		node(1).pause(Duration.ofSeconds(4));
+		assertThat(finish(ask("n1", bytes("stale"), Duration.ofSeconds(3)).result()).answers()).isEmpty();
+		run(10);
+		assertThat(queries(node(1))).isEmpty();
+	}
+
+	/** The simulator has no connections for packets, so the test sends the late copy. */
+	@Test
+	void aCallThatWasAbandonedDuringAPauseDoesNotRunWhenTcpDeliversACopyAfterwards() {
+		form(2, (config) -> config,
+				(gossip) -> gossip.withTransport((transport) -> transport.withPackets(PacketProtocol.TCP)));
+		SerfMessage.Query call = sendCallThatExpiresDuringAPause(node(1).cluster().runId());
+		inject(node(1), call);
+		assertThat(queries(node(1))).isEmpty();
+		assertThat(skippedQueries(node(1))).isOne();
+	}
+
+	@Test
+	void aCallToAnUnknownRunIsCountedAsSkippedIfItExpiresDuringAPause() {
+		form(2);
+		sendCallThatExpiresDuringAPause(0);
+		assertThat(skippedQueries(node(1))).isOne();
+	}
+
+	private SerfMessage.Query sendCallThatExpiresDuringAPause(long toRun) {
+		SerfMessage.Query call = new SerfMessage.Query(1, 1, node(0).address().getAddress().getAddress(),
+				node(0).address().getPort(), "n0", List.of(), SerfMessage.Query.FLAG_NO_BROADCAST, 0,
+				Duration.ofSeconds(2).toNanos(), "echo", bytes(""), "", 1, toRun);
+		node(1).pause(Duration.ofSeconds(3));
+		node(0).cluster().memberlist().sendBestEffort(node(1).address(), SerfCodec.encode(call));
+		run(4);
+		return call;
+	}
+
+	private static long skippedQueries(SimulatedMember member) {
+		return InternalCluster.of(member.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES_SKIPPED);
+	}
+
 	private void restartUnnoticed(SimulatedMember member, SimulatedMember seed) {
 		this.simulation.network().silent(member.address(), true);
 		member.crash();
@@ -268,8 +325,12 @@ class DirectQueryTests extends ClusterScenario {
 	}
 
 	private PendingQuery ask(String member, byte[] payload) {
+		return ask(member, payload, TIMEOUT);
+	}
+
+	private PendingQuery ask(String member, byte[] payload, Duration timeout) {
 		return node(0).cluster()
-			.query(QueryRequest.of("echo", payload).toNodes(List.of(member)).withTimeout(TIMEOUT), new QueryListener() {
+			.query(QueryRequest.of("echo", payload).toNodes(List.of(member)).withTimeout(timeout), new QueryListener() {
 			});
 	}
 
