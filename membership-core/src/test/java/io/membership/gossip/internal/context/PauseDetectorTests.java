@@ -8,6 +8,7 @@ import io.membership.MemberStatus;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.internal.wire.Message;
@@ -103,6 +104,27 @@ class PauseDetectorTests {
 		cluster.advance(Duration.ofMillis(3001));
 		assertThat(InternalMemberlist.of(a.memberlist()).metrics().probes(ProbeOutcome.VOID)).isZero();
 		assertThat(a.statusOf("b")).isEqualTo(MemberStatus.SUSPECT);
+	}
+
+	@Test
+	void anAnswerOverTcpResetsTheLimitOnDiscardedProbes() {
+		SimulatedCluster cluster = Memberlists.cluster(57, Memberlists::unassisted);
+		SimulatedMember a = cluster.start("a");
+		ScriptedPeer b = ScriptedPeer.joined(cluster, "b", a);
+		MemberlistMetrics metrics = InternalMemberlist.of(a.memberlist()).metrics();
+		b.acks = false;
+		for (int pauses = 1; pauses <= 5; pauses++) {
+			b.acksOnStreams = true;
+			long answered = metrics.probes(ProbeOutcome.TCP);
+			cluster.await("b answers", () -> metrics.probes(ProbeOutcome.TCP) > answered, Duration.ofSeconds(30));
+			b.acksOnStreams = false;
+			b.heard.clear();
+			cluster.await("b is pinged", () -> !b.heard(Message.Ping.class).isEmpty(), Duration.ofSeconds(30));
+			a.pause(Duration.ofSeconds(10));
+			cluster.advance(Duration.ofMillis(10_001));
+			assertThat(a.statusOf("b")).as("after pause " + pauses).isEqualTo(MemberStatus.ALIVE);
+			assertThat(metrics.probes(ProbeOutcome.VOID)).isEqualTo(pauses);
+		}
 	}
 
 	@Test
