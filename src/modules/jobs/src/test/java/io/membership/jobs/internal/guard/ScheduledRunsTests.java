@@ -182,6 +182,15 @@ class ScheduledRunsTests {
 	}
 
 	@Test
+	void aRunThatWillBeSkippedIsNotLoggedAsWaiting(CapturedOutput output) {
+		Member member = new Member(ON_THE_HOUR, true);
+		member.trigger("10:00:00");
+		member.ownership.held = true;
+		member.catchUp("10:00:05");
+		assertThat(output).contains("Skipped 1 scheduled run(s) of work.run").doesNotContain("work.run waits");
+	}
+
+	@Test
 	void aTriggerThatFiresEarlyAfterAClockCorrectionStillRuns() {
 		Member member = new Member(ON_THE_HOUR, false);
 		member.trigger("10:00:00");
