@@ -12,6 +12,7 @@ import io.membership.gossip.internal.table.Suspicion;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,6 +114,24 @@ class SuspicionTests {
 		assertThat(this.suspicion.isOnlyAccuser("second")).isFalse();
 		this.suspicion.confirm("second");
 		assertThat(this.suspicion.isOnlyAccuser("first")).isFalse();
+	}
+
+	@Test
+	void aSecondAccuserIsNoticedEvenIfNoConfirmationIsExpected() {
+		Suspicion alone = new Suspicion("first", 0, 700 * MILLIS, 4900 * MILLIS, 0, 0);
+		alone.confirm("first");
+		assertThat(alone.isOnlyAccuser("first")).isTrue();
+		alone.confirm("second");
+		assertThat(alone.isOnlyAccuser("first")).isFalse();
+		assertThat(alone.isOnlyAccuser("second")).isFalse();
+	}
+
+	@Test
+	void onlyTheAccusersThatCountAreRemembered() {
+		for (int i = 0; i < 100; i++) {
+			this.suspicion.confirm("forged-" + i);
+		}
+		assertThat(this.suspicion).extracting("accusers", InstanceOfAssertFactories.COLLECTION).hasSize(1 + 8);
 	}
 
 	/**
