@@ -94,6 +94,21 @@ class HostileTrafficTests {
 	}
 
 	@Test
+	void anIndirectPingWithAnOverlongNameIsDropped() {
+		SimulatedMember a = this.cluster.start("a");
+		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
+		byte[] target = evil.address.getAddress().getAddress();
+		int port = evil.address.getPort();
+		String longest = "x".repeat(255);
+		evil.tell(a, new Message.IndirectPing(1, target, port, longest + "x", true, null, 0, "evil"));
+		evil.tell(a, new Message.IndirectPing(2, target, port, "gone", true, null, 0, longest + "x"));
+		evil.tell(a, new Message.IndirectPing(3, target, port, longest, true, null, 0, longest));
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(evil.heard(Message.Nack.class)).map(Message.Nack::seqNo).containsExactly(3L);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.NAME_INVALID)).isEqualTo(2);
+	}
+
+	@Test
 	void anAccusationWithAnOverlongNameIsNotRebroadcast() {
 		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::quiet);
 		ScriptedPeer b = ScriptedPeer.joined(this.cluster, "b", a);
