@@ -78,6 +78,15 @@ class AliveGateTests {
 	}
 
 	@Test
+	void anOversizedMessageDoesNotWaitForTheDelegate() {
+		this.b.tell(this.a, ScriptedPeer.alive("x".repeat(256), 1, this.b.address, new byte[0], ScriptedPeer.VSN),
+				this.b.alive(1, new byte[513]));
+		assertThat(this.asked).isEmpty();
+		assertThat(List.of(GossipDrop.NAME_INVALID, GossipDrop.METADATA_TOO_LARGE)).map(this::drops).containsOnly(1L);
+		assertThat(this.a.memberlist().gossipMembers()).hasSize(1);
+	}
+
+	@Test
 	void aRejectedNodeCannotTakeOverTheNameOfAListedMember() {
 		this.b.tell(this.a, this.b.alive(5));
 		ScriptedPeer rejected = new ScriptedPeer(this.cluster, "b", new InetSocketAddress("10.0.9.8", 9001), "");
