@@ -36,7 +36,7 @@ public final class ClusterMetrics {
 		return this.gauges.getOrDefault(gauge, () -> 0).getAsLong();
 	}
 
-	/** As in Serf, suspected members count as alive. */
+	/** As in Serf, members with the status SUSPECT also count as alive. */
 	public int members(MemberStatus state) {
 		return this.memberCountByStatus.applyAsInt(state);
 	}

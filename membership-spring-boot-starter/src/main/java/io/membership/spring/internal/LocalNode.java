@@ -38,7 +38,7 @@ public record LocalNode(InternalMembership membership) {
 	}
 
 	public Counts memberCounts() {
-		int suspect = memberlist().count(MemberStatus.SUSPECT);
+		int suspect = countMembers(MemberStatus.SUSPECT);
 		// Serf counts suspected members as alive, but memberlist counts them separately.
 		int alive = countMembers(MemberStatus.ALIVE) + (cluster().isPresent() ? 0 : suspect);
 		return new Counts(alive, suspect, countMembers(MemberStatus.LEAVING), countMembers(MemberStatus.LEFT),
@@ -91,7 +91,8 @@ public record LocalNode(InternalMembership membership) {
 	 * a suspected member is counted twice.
 	 *
 	 * @param alive members that are considered alive, including suspected ones
-	 * @param suspect members that did not answer a probe and have not refuted yet
+	 * @param suspect members that did not answer a probe and have not refuted yet, unless
+	 * they are leaving
 	 * @param leaving members that have announced their leave and are still present; none
 	 * with memberlist's protocol
 	 * @param left members that have left
