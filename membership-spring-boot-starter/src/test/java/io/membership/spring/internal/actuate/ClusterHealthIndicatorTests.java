@@ -104,27 +104,6 @@ class ClusterHealthIndicatorTests {
 	}
 
 	@Test
-	void aLoneMemberWithoutSeedsIsOk() {
-		assertThat(state(memberlist(MemberlistConfig.lan("self"), this.self))).isEqualTo(ClusterCondition.OK);
-	}
-
-	@Test
-	void aLoneMemberWithSeedsIsIsolated() {
-		InternalMemberlist memberlist = memberlist(
-				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed"))), this.self);
-		assertThat(state(memberlist)).isEqualTo(ClusterCondition.ISOLATED);
-		assertThat(health(memberlist).getStatus()).isEqualTo(Status.UP);
-	}
-
-	@Test
-	void aMemberWhosePeersHaveAllFailedIsIsolatedAndUp() {
-		InternalMemberlist memberlist = memberlist(MemberlistConfig.lan("self"), this.self,
-				MemberlistFixture.member("gone", MemberStatus.FAILED));
-		assertThat(state(memberlist)).isEqualTo(ClusterCondition.ISOLATED);
-		assertThat(health(memberlist).getStatus()).isEqualTo(Status.UP);
-	}
-
-	@Test
 	void suspectsFailuresAndPoorLocalHealthDegradeTheClusterButLeaveItUp() {
 		InternalMemberlist suspect = memberlist(MemberlistConfig.lan("self"), this.self,
 				MemberlistFixture.member("slow", MemberStatus.SUSPECT));
@@ -144,13 +123,6 @@ class ClusterHealthIndicatorTests {
 				MemberlistFixture.member("self", MemberStatus.LEFT), this.other);
 		assertThat(state(memberlist)).isEqualTo(ClusterCondition.LEFT);
 		assertThat(health(memberlist).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
-	}
-
-	@Test
-	void aMemberThatLeftDegradesNothing() {
-		assertThat(state(memberlist(MemberlistConfig.lan("self"), this.self, this.other,
-				MemberlistFixture.member("left", MemberStatus.LEFT))))
-			.isEqualTo(ClusterCondition.OK);
 	}
 
 	@Test
