@@ -17,7 +17,8 @@ import org.springframework.context.ApplicationEvent;
  * time. Events are published only between the refresh and the close of the application
  * context; changes before the refresh are published then. Listeners run on a separate
  * thread: a slow one delays only later events. When too many events are waiting, changes
- * of one member are merged into their net effect.
+ * of one member are merged into their net effect, and any event can then be missing or
+ * occur twice in a row.
  *
  * @since 0.1.0
  */

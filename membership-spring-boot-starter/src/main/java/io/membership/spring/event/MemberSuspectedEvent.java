@@ -5,6 +5,8 @@ import io.membership.ClusterMember;
 /**
  * Published when a member did not answer a probe. It is still a member, and has time to
  * refute.
+ * <p>
+ * A member that is leaving can be suspected too, and keeps the status {@code LEAVING}.
  *
  * @since 0.1.0
  */

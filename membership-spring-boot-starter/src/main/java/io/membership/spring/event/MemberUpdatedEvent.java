@@ -6,7 +6,8 @@ import io.membership.MemberStatus;
 /**
  * Published when a member has changed its tags or address, has begun to shut down
  * gracefully, or has withdrawn that announcement. A member that is shutting down has the
- * status {@link MemberStatus#LEAVING} and should get no new work.
+ * status {@link MemberStatus#LEAVING} and should get no new work. It can have been
+ * suspected before, and can become alive again.
  * <p>
  * The event is also published when only the protocol versions or memberlist's metadata
  * have changed, and in place of changes that were merged. Compare {@link #getMember()}
