@@ -38,6 +38,7 @@ final class Trial {
 		}
 		this.checkers.forEach(this.cluster::add);
 		this.cluster.add(this.cluster.ledger);
+		this.cluster.add(new MemberTransitionChecker(this.cluster));
 		this.cluster.add(new FalseFailures(this.cluster, report));
 	}
 
