@@ -7,8 +7,8 @@ import io.membership.jobs.QuorumStatus;
  * long that others may have declared it failed, or has left or withdrawn from the
  * cluster. Stop work that only one part of a split cluster may do.
  * <p>
- * Not published when the application shuts down. To stop the work then, also listen for
- * {@code ContextClosedEvent}.
+ * Not published before the first quorum, or when the application shuts down. To stop the
+ * work then, also listen for {@code ContextClosedEvent}.
  *
  * @since 0.1.0
  */
