@@ -67,6 +67,7 @@ class MemberStatusTests {
 			update                       | both       | Updated(alive>alive)                          | alive   | kept  | answer  | OK         | OK        | OK
 			disconnect                   | both       | Suspected(suspect)                            | suspect | set   | timeout | DEGRADED   | DEGRADED  | DEGRADED
 			disconnect recover           | both       | Recovered(alive)                              | alive   | set   | answer  | OK         | OK        | OK
+			disconnect recover-updated   | both       | Recovered(alive) Updated(alive>alive)         | alive   | set   | answer  | OK         | OK        | OK
 			disconnect recover update    | both       | Updated(alive>alive)                          | alive   | kept  | answer  | OK         | OK        | OK
 
 			announce                     | serf       | Updated(alive>leaving)                        | leaving | kept  | answer  | OK         | OK        | OK
@@ -81,6 +82,7 @@ class MemberStatusTests {
 			withdraw crash               | serf       | Failed(failed!)                               | failed! | set   | failed  | DEGRADED   | ISOLATED  | ISOLATED
 
 			stop                         | memberlist | Left(left)                                    | left    | set   | -       | OK         | OK        | ISOLATED
+			stop-unannounced             | serf       | Left(left)                                    | left    | set   | left    | OK         | OK        | ISOLATED
 			announce stop                | serf       | Left(left)                                    | left    | set   | left    | OK         | OK        | ISOLATED
 			announce crash               | serf       | Left(left)                                    | left    | set   | left    | OK         | OK        | ISOLATED
 			announce disconnect fail     | serf       | Left(left)                                    | left    | set   | left    | OK         | DEGRADED* | ISOLATED
@@ -125,6 +127,8 @@ class MemberStatusTests {
 	private final List<MemberEvent> events = new ArrayList<>();
 
 	private final List<Instant> eventTimes = new ArrayList<>();
+
+	private int suspicionMultiplier = 4;
 
 	private boolean serf;
 
@@ -193,6 +197,33 @@ class MemberStatusTests {
 	}
 
 	@Test
+	void aSilentPeerStaysLeavingBeyondTheLeaveTimeout() {
+		this.suspicionMultiplier = 10;
+		start(Protocol.SERF, Topology.ONLY_PEER);
+		perform("disconnect");
+		perform("force");
+		awaitEvent(MemberLeftEvent.class);
+	}
+
+	@Test
+	void aLeavingPeerThatAnotherMemberListsAsLeftStillCausesALeftEvent() {
+		start(Protocol.SERF, Topology.WITH_OTHER);
+		this.cluster.partition(this.peer);
+		perform("force");
+		this.self.faults().pause();
+		this.cluster.partition(this.self, this.peer);
+		// Longer than members gossip about the departure
+		this.cluster.advance(Duration.ofSeconds(60));
+		// The local member will learn of this later intent only by push/pull.
+		this.cluster.member("other").cluster().forceLeave("peer", false);
+		this.cluster.partition(this.peer);
+		this.self.faults().resume();
+		this.cluster.member("other").join(this.self);
+		awaitEvent(MemberSuspectedEvent.class);
+		awaitEvent(MemberLeftEvent.class);
+	}
+
+	@Test
 	void theLocalMemberIsUpWhileItIsLeavingAndOutOfServiceOnceItHasLeft() {
 		start(Protocol.SERF, Topology.ONLY_PEER);
 		assertLocalMember("alive", Status.UP, ClusterCondition.OK);
@@ -227,7 +258,8 @@ class MemberStatusTests {
 				.withMembers((members) -> members.withReconnectTimeout(FAILED_RETENTION)
 					.withTombstoneTimeout(LEFT_RETENTION))
 				.withMemberlist((gossip) -> gossip
-					.withMembers((members) -> members.withDeadMemberRetention(MEMBERLIST_RETENTION))));
+					.withMembers((members) -> members.withDeadMemberRetention(MEMBERLIST_RETENTION))
+					.withSuspicion((suspicion) -> suspicion.withMultiplier(this.suspicionMultiplier))));
 		this.cluster = (this.serf ? builder : builder.memberlist()).start();
 		this.peer = this.cluster.start("peer");
 		List<String> seeds = (topology == Topology.ONLY_SEED) ? List.of(this.peer.joinAddress()) : List.of();
@@ -262,6 +294,10 @@ class MemberStatusTests {
 				this.cluster.heal();
 				awaitEvent(step.equals("recover") ? MemberRecoveredEvent.class : MemberJoinedEvent.class);
 			}
+			case "recover-updated" -> {
+				update();
+				this.cluster.heal();
+			}
 			case "fail" -> awaitEvent(MemberFailedEvent.class, MemberLeftEvent.class);
 			case "announce" -> this.peer.cluster().announceLeave();
 			// The local member announces the leave on the peer's behalf.
@@ -275,6 +311,11 @@ class MemberStatusTests {
 			}
 			case "crash" -> this.peer.crash();
 			case "stop" -> this.peer.stop();
+			case "stop-unannounced" -> {
+				// Only the gossip layer says goodbye, as if Serf's intent had been lost.
+				this.cluster.await(this.peer.cluster().memberlist().leave(LIMIT));
+				this.peer.crash();
+			}
 			case "restart" -> this.peer.restart();
 			case "quick-restart" -> {
 				this.peer.crash();
