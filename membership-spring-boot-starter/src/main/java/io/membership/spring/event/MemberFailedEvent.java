@@ -7,9 +7,9 @@ import io.membership.ClusterMember;
  * not refute in time. If a member restarts before its failure is detected, this event is
  * followed immediately by a {@link MemberJoinedEvent}.
  * <p>
- * No {@link MemberSuspectedEvent} precedes the failure of a process that is seen to exit.
- * A {@link MemberLeftEvent} can follow for the same departure, and a member that was
- * leaving is reported as left instead.
+ * A process that is seen to exit can fail without a {@link MemberSuspectedEvent}. With
+ * Serf's protocol, a {@link MemberLeftEvent} can follow for the same departure, and a
+ * member that was leaving is reported as left instead.
  *
  * @since 0.1.0
  */
