@@ -109,6 +109,19 @@ class HostileTrafficTests {
 	}
 
 	@Test
+	void anIndirectPingWithAnOverlongAddressIsDroppedEvenWithoutAPort() {
+		SimulatedMember a = this.cluster.start("a");
+		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
+		byte[] target = evil.address.getAddress().getAddress();
+		evil.tell(a,
+				new Message.IndirectPing(1, target, evil.address.getPort(), "gone", true, new byte[17], 0, "evil"));
+		evil.tell(a,
+				new Message.IndirectPing(2, target, evil.address.getPort(), "gone", true, new byte[16], 0, "evil"));
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(evil.heard(Message.Nack.class)).map(Message.Nack::seqNo).containsExactly(2L);
+	}
+
+	@Test
 	void anAccusationWithAnOverlongNameIsNotRebroadcast() {
 		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::quiet);
 		ScriptedPeer b = ScriptedPeer.joined(this.cluster, "b", a);
