@@ -78,7 +78,7 @@ public final class ClusterMetrics {
 		EVENTS_NOT_SENT,
 		/**
 		 * Queries that were not run, for example because their deadline had passed or too
-		 * many were waiting. Excludes calls over UDP that expired during a pause.
+		 * many were waiting. Excludes most calls over UDP that expired during a pause.
 		 */
 		QUERIES_SKIPPED,
 		/** Snapshot writes that failed. */
