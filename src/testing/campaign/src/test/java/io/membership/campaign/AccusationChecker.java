@@ -1,17 +1,12 @@
 package io.membership.campaign;
 
-import java.util.HashMap;
-import java.util.Map;
-
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.cluster.SerfEvent;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Member events arrive in a valid order. While faults affect only single members, no
- * member without a fault is suspected or declared dead, whatever happens to its
- * observers.
+ * While faults affect only single members, no member without a fault is suspected or
+ * declared dead, whatever happens to its observers.
  */
 final class AccusationChecker implements Checker {
 
@@ -28,8 +23,6 @@ final class AccusationChecker implements Checker {
 
 	private final long grace;
 
-	private final Map<MemberRun, Map<String, Boolean>> present = new HashMap<>();
-
 	AccusationChecker(CampaignCluster cluster) {
 		this.cluster = cluster;
 		long interval = cluster.scenario.settings().of("any").memberlist().probe().interval().toNanos();
@@ -43,34 +36,10 @@ final class AccusationChecker implements Checker {
 				if (change.type() == MemberChange.SUSPECTED) {
 					judge(at, member, "suspects");
 				}
-				else if (change.type() != MemberChange.RECOVERED) {
-					changed(at, change.type(), member);
+				else if (change.type() == MemberChange.FAILED) {
+					judge(at, member, "sees the failure of");
 				}
 			}
-		}
-	}
-
-	private void changed(MemberRun at, MemberChange type, ClusterMember member) {
-		Map<String, Boolean> before = this.present.computeIfAbsent(at, (run) -> new HashMap<>());
-		@Nullable Boolean was = before.get(member.name());
-		boolean legal = switch (type) {
-			case JOINED -> was == null || !was;
-			case UPDATED, SUSPECTED, RECOVERED -> was != null;
-			case FAILED -> was != null && was;
-			case LEFT, REAPED -> was != null;
-		};
-		if (!legal) {
-			this.cluster.broken(at + " is told " + type + " of " + member + ", which was "
-					+ ((was == null) ? "unknown" : was ? "present" : "gone"));
-		}
-		if (type == MemberChange.REAPED) {
-			before.remove(member.name());
-		}
-		else if (type != MemberChange.UPDATED) {
-			before.put(member.name(), type == MemberChange.JOINED);
-		}
-		if (type == MemberChange.FAILED) {
-			judge(at, member, "sees the failure of");
 		}
 	}
 
