@@ -106,6 +106,8 @@ class MemberStatusTests {
 			quick-restart                | both       | Failed(failed!) Joined(alive)                 | alive   | set   | answer  | OK         | OK        | OK
 			stop restart update          | both       | Updated(alive>alive)                          | alive   | kept  | answer  | OK         | OK        | OK
 			crash forget restart         | both       | Joined(alive)                                 | alive   | set   | answer  | OK         | OK        | OK
+			crash delete restart         | both       | Joined(alive)                                 | alive   | set   | answer  | OK         | OK        | OK
+			stop delete restart          | both       | Joined(alive)                                 | alive   | set   | answer  | OK         | OK        | OK
 			crash forget force restart   | serf       | Joined(leaving) Updated(leaving>alive)        | alive   | set   | answer  | OK         | OK        | OK
 			""";
 
