@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Collects the bytes of one stream until its scanner finds the end of the frame. The
  * buffer grows to at most 1.5 times the bytes that have arrived, regardless of the length
- * that the frame declares. It counts against the byte budget until it is released.
+ * that the frame declares. It counts against the byte budget, and then its frame does,
+ * until it is released.
  */
 final class FrameBuffer {
 
@@ -68,6 +69,8 @@ final class FrameBuffer {
 		}
 		byte[] frame = (end == this.bytes.length) ? this.bytes : Arrays.copyOf(this.bytes, end);
 		this.bytes = NO_BYTES;
+		this.budget.release(this.reservedBytes - end);
+		this.reservedBytes = end;
 		return frame;
 	}
 

@@ -24,6 +24,10 @@ import org.slf4j.LoggerFactory;
  * A stream opened by a peer: reads one frame, passes it on, writes at most one reply and
  * closes. One deadline covers all of it, however slowly bytes trickle. A stream that the
  * handler keeps open no longer has a deadline.
+ * <p>
+ * A request counts against the byte budget and the limit for streams until the handler
+ * answers it, even if the stream ends first. Otherwise, a peer could queue any number of
+ * requests by resetting each connection.
  */
 final class InboundStream extends ChannelInboundHandlerAdapter implements TransportHandler.FrameReply {
 
@@ -51,6 +55,9 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 	private @Nullable Channel channel;
 
 	private @Nullable FrameBuffer buffer;
+
+	/** Held until the handler answers. */
+	private StreamAcceptor.@Nullable Permit requestPermit;
 
 	private @Nullable FrameWriter writer;
 
@@ -91,6 +98,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 			ReferenceCountUtil.release(message);
 		}
 		if (frame != null) {
+			this.requestPermit = this.acceptor.retainPermit(context.channel());
 			deliverFrame(frame);
 		}
 	}
@@ -127,10 +135,9 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 			this.streamContext.runtime().execute(() -> send(frame));
 			return;
 		}
+		releaseRequest();
 		Channel open = this.channel;
 		if (this.state == State.HANDLING_REQUEST && open != null) {
-			// The request has been handled, so free its share of the budget.
-			releaseBuffer();
 			if (!this.streamContext.budget().tryReserve(frame.length)) {
 				dropStream(TransportDrop.BYTE_BUDGET);
 				return;
@@ -148,6 +155,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 			this.streamContext.runtime().execute(this::close);
 			return;
 		}
+		releaseRequest();
 		if (this.state != State.WRITING && this.state != State.LINGERING) {
 			closeAndRelease();
 		}
@@ -155,6 +163,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 
 	@Override
 	public void sendAndKeepOpen(byte[] frame, boolean resetOnExit) {
+		releaseRequest();
 		Channel open = this.channel;
 		if (this.state != State.HANDLING_REQUEST || open == null) {
 			return;
@@ -165,7 +174,6 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		}
 		this.state = State.KEPT_OPEN;
 		this.timeoutTimer.cancel();
-		releaseBuffer();
 		if (resetOnExit) {
 			Connector.setLinger(open, 0);
 		}
@@ -183,7 +191,11 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 				: connection.close();
 	}
 
-	private void releaseBuffer() {
+	private void releaseRequest() {
+		if (this.requestPermit != null) {
+			this.requestPermit.release();
+			this.requestPermit = null;
+		}
 		if (this.buffer != null) {
 			this.buffer.release();
 			this.buffer = null;
@@ -272,13 +284,15 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		if (this.state == State.ENDED) {
 			return;
 		}
+		if (this.state == State.READING) {
+			releaseRequest();
+		}
 		boolean held = this.state == State.KEPT_OPEN;
 		this.state = State.ENDED;
 		this.timeoutTimer.cancel();
 		if (this.lingerTimer != null) {
 			this.lingerTimer.cancel();
 		}
-		releaseBuffer();
 		this.streamContext.budget().release(this.reservedReplyBytes);
 		this.writer = null;
 		Channel open = this.channel;

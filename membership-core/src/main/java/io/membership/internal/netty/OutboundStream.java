@@ -11,6 +11,7 @@ import io.membership.Addresses;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.Transport.ExchangeCallback;
+import io.membership.internal.runtime.TransportDrop;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -59,7 +60,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 	/**
 	 * Creates a stream; the timeout starts now.
 	 * @param replyScanner finds the end of the reply, or {@code null} if none is wanted
-	 * @param endListener called after the stream has released its resources
+	 * @param endListener called after the stream has been closed
 	 */
 	OutboundStream(StreamContext streamContext, InetSocketAddress remoteAddress, byte[] request, Duration timeout,
 			@Nullable FrameScanner replyScanner, ExchangeCallback callback, Consumer<OutboundStream> endListener) {
@@ -142,6 +143,9 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 			frame = this.replyBuffer.add((ByteBuf) message);
 		}
 		catch (FrameRefusedException ex) {
+			if (ex.reason() == TransportDrop.BYTE_BUDGET) {
+				this.streamContext.boundary().reportDrop(ex.reason(), this.remoteAddress);
+			}
 			failExchange(ex);
 			return;
 		}
@@ -156,12 +160,11 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		if (frame == null) {
 			return;
 		}
-		if (this.callback.keepOpen(this::closeAndRelease)) {
+		if (this.callback.keepOpen(this::close)) {
 			this.state = State.KEPT_OPEN;
-			this.replyBuffer.release();
 		}
 		else {
-			closeAndRelease();
+			close();
 		}
 		completeExchange(frame);
 	}
@@ -182,7 +185,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 			// The peer has the frame. Close with a reset, which leaves neither side in
 			// TIME_WAIT.
 			Connector.setLinger(context.channel(), 0);
-			closeAndRelease();
+			close();
 			completeExchange(NO_REPLY);
 		}
 		else {
@@ -231,7 +234,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 
 	private void failExchange(IOException cause) {
 		boolean held = this.state == State.KEPT_OPEN;
-		closeAndRelease();
+		close();
 		if (held) {
 			// Report any socket error as a reset, because an idle connection has no other
 			// way to fail.
@@ -241,6 +244,7 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		}
 		if (!this.callbackNotified) {
 			this.callbackNotified = true;
+			releaseReply();
 			this.streamContext.boundary().runCatching(() -> this.callback.failed(cause));
 		}
 	}
@@ -249,21 +253,23 @@ final class OutboundStream extends ChannelInboundHandlerAdapter {
 		if (!this.callbackNotified) {
 			this.callbackNotified = true;
 			this.timeoutTimer.cancel();
-			this.streamContext.boundary().runCatching(() -> this.callback.completed(frame));
+			this.streamContext.boundary().runCatching(() -> this.callback.completed(frame, this::releaseReply));
 		}
 	}
 
-	private void closeAndRelease() {
+	private void releaseReply() {
+		if (this.replyBuffer != null) {
+			this.replyBuffer.release();
+		}
+	}
+
+	private void close() {
 		if (this.state == State.ENDED) {
 			return;
 		}
 		this.state = State.ENDED;
 		this.writer = null;
 		this.timeoutTimer.cancel();
-
-		if (this.replyBuffer != null) {
-			this.replyBuffer.release();
-		}
 		Connector.close(this.channel);
 		this.endListener.accept(this);
 	}

@@ -27,6 +27,13 @@ final class PacketFrameDecoder extends LengthFieldBasedFrameDecoder {
 		return actualReadableBytes() > 0;
 	}
 
+	/** Shrinks the buffer, which grows in a burst, and discards what does not fit. */
+	void shrinkBuffer(int maxBytes) {
+		if (internalBuffer().capacity() > maxBytes) {
+			internalBuffer().discardReadBytes().capacity(maxBytes);
+		}
+	}
+
 	@Override
 	protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf in) throws Exception {
 		if (!this.firstBytesChecked && in.readableBytes() >= PacketFrames.LENGTH_BYTES) {

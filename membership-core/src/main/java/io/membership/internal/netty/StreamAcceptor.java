@@ -11,6 +11,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,8 +39,7 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 	private final StreamLimits persistentLimits = new StreamLimits(MAX_PERSISTENT_CONNECTIONS,
 			MAX_PERSISTENT_CONNECTIONS_PER_ADDRESS);
 
-	/** The limit that each open connection counts against. */
-	private final Map<Channel, StreamLimits> limitsByChannel = new HashMap<>();
+	private final Map<Channel, Permit> permitsByChannel = new HashMap<>();
 
 	private final ErrorBoundary boundary;
 
@@ -69,12 +69,11 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 			stream.unsafe().closeForcibly();
 			return;
 		}
-		this.limitsByChannel.put(stream, this.limits);
+		Permit permit = new Permit(from, this.limits);
+		this.permitsByChannel.put(stream, permit);
 		stream.closeFuture().addListener((closed) -> {
-			StreamLimits last = this.limitsByChannel.remove(stream);
-			if (last != null) {
-				last.release(from);
-			}
+			this.permitsByChannel.remove(stream);
+			permit.release();
 		});
 		context.fireChannelRead(stream);
 	}
@@ -85,13 +84,30 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 	 * @return whether the limit for persistent connections allows it
 	 */
 	boolean tryMakePersistent(Channel connection) {
-		InetAddress from = AddressFamilies.normalize((InetSocketAddress) connection.remoteAddress()).getAddress();
-		if (!this.persistentLimits.tryAcquire(from)) {
+		Permit permit = this.permitsByChannel.get(connection);
+		if (permit == null) {
+			// The connection has been closed, and no longer counts against a limit.
+			return true;
+		}
+		if (!this.persistentLimits.tryAcquire(permit.address)) {
 			return false;
 		}
-		this.limitsByChannel.put(connection, this.persistentLimits);
-		this.limits.release(from);
+		permit.limits.release(permit.address);
+		permit.limits = this.persistentLimits;
 		return true;
+	}
+
+	/**
+	 * Keeps counting a connection against its limit, even after it has been closed.
+	 * @return its permit, which the caller must release; {@code null} if it is closed
+	 * already
+	 */
+	@Nullable Permit retainPermit(Channel connection) {
+		Permit permit = this.permitsByChannel.get(connection);
+		if (permit != null) {
+			permit.references++;
+		}
+		return permit;
 	}
 
 	@Override
@@ -104,6 +120,28 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 		// while scheduling would stop this socket from ever accepting again.
 		this.timers.schedule(this.backoffNanos, () -> context.channel().config().setAutoRead(true));
 		context.channel().config().setAutoRead(false);
+	}
+
+	/** A connection's place within a limit, which its socket and its request share. */
+	static final class Permit {
+
+		private final InetAddress address;
+
+		private StreamLimits limits;
+
+		private int references = 1;
+
+		private Permit(InetAddress address, StreamLimits limits) {
+			this.address = address;
+			this.limits = limits;
+		}
+
+		void release() {
+			if (--this.references == 0) {
+				this.limits.release(this.address);
+			}
+		}
+
 	}
 
 }

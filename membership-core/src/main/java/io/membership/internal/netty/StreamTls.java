@@ -8,12 +8,12 @@ import javax.net.ssl.SSLException;
 
 import io.membership.TlsEngines;
 import io.membership.internal.runtime.FrameRefusedException;
-import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.TransportDrop;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.ssl.SslHandler;
@@ -39,19 +39,23 @@ final class StreamTls {
 	 */
 	private static final String HANDLER_NAME = "tls";
 
-	private static final int MAX_CONCURRENT_HANDSHAKE_TASKS = 20;
-
 	private final @Nullable TlsEngines engines;
 
-	private final Executor handshakeExecutor;
+	private final HandshakeLimiter handshakeLimiter;
+
+	/**
+	 * Limits the input that waits for a handshake. It is separate from the budget for
+	 * streams, so that a peer without a certificate cannot use that up.
+	 */
+	private final ByteBudget handshakeInputBudget;
 
 	private final StreamContext streamContext;
 
 	StreamTls(StreamContext streamContext) {
 		this.engines = streamContext.options().tls();
 		this.streamContext = streamContext;
-		this.handshakeExecutor = new LimitedExecutor(streamContext.runtime().blockingExecutor(),
-				MAX_CONCURRENT_HANDSHAKE_TASKS);
+		this.handshakeLimiter = new HandshakeLimiter(streamContext.runtime());
+		this.handshakeInputBudget = new ByteBudget(streamContext.options().inboundByteBudget());
 	}
 
 	/** Protects a connection that a peer has opened. */
@@ -76,8 +80,9 @@ final class StreamTls {
 		if (inbound) {
 			engine.setNeedClientAuth(true);
 		}
-		TlsHandshakeHandler guard = new TlsHandshakeHandler(peer, inbound, this.streamContext, this.handshakeExecutor);
-		SslHandler handler = new SslHandler(engine, guard);
+		TlsHandshakeHandler guard = new TlsHandshakeHandler(peer, inbound, this.streamContext, this.handshakeLimiter,
+				this.handshakeInputBudget);
+		QuietSslHandler handler = new QuietSslHandler(engine, guard);
 		// Disable Netty's handshake timeout, which would be reported as a TLS failure.
 		// Every connection already has a deadline.
 		handler.setHandshakeTimeoutMillis(0);
@@ -86,7 +91,12 @@ final class StreamTls {
 		handler.setWrapDataSize(0);
 		handler.handshakeFuture().addListener((handshake) -> {
 			guard.onHandshakeComplete(stream, handshake);
-			if (handshake.isSuccess()) {
+			if (handshake.isSuccess() && inbound && monitor.isPeerCertificateExpired()) {
+				// The peer has resumed a session, and must not escape the limits for
+				// handshakes.
+				monitor.close(stream);
+			}
+			else if (handshake.isSuccess()) {
 				monitor.scheduleCheck(stream);
 			}
 		});
@@ -153,6 +163,25 @@ final class StreamTls {
 		int type = start.getUnsignedByte(start.readerIndex());
 		return (type == HANDSHAKE_RECORD_TYPE || type == ALERT_RECORD_TYPE)
 				&& start.getByte(start.readerIndex() + 1) == MAJOR_VERSION;
+	}
+
+	/**
+	 * Ignores the failure of a task that has outlived its connection. The pipeline is
+	 * empty by then, so Netty would log a stack trace for each abandoned handshake.
+	 */
+	private static final class QuietSslHandler extends SslHandler {
+
+		QuietSslHandler(SSLEngine engine, Executor taskExecutor) {
+			super(engine, taskExecutor);
+		}
+
+		@Override
+		public void exceptionCaught(ChannelHandlerContext context, Throwable cause) throws Exception {
+			if (!context.isRemoved()) {
+				super.exceptionCaught(context, cause);
+			}
+		}
+
 	}
 
 }

@@ -36,6 +36,8 @@ final class TimerQueue {
 
 	private static final int MAX_EXTRA_READ_PASSES = 4;
 
+	private static final int MIN_PURGE_SIZE = 1024;
+
 	private final EventExecutor loop;
 
 	private final PriorityQueue<Timer> timers = new PriorityQueue<>();
@@ -43,6 +45,8 @@ final class TimerQueue {
 	private final ErrorBoundary boundary;
 
 	private long nextSequence;
+
+	private int purgeSize = MIN_PURGE_SIZE;
 
 	private @Nullable ScheduledFuture<?> scheduledWakeup;
 
@@ -77,10 +81,22 @@ final class TimerQueue {
 	Timer scheduleAt(long deadline, Runnable task) {
 		Timer timer = new Timer(deadline, this.nextSequence++, task);
 		if (!this.closed) {
+			purgeCanceledTimers();
 			this.timers.add(timer);
 			scheduleWakeup();
 		}
 		return timer;
+	}
+
+	/**
+	 * Removes canceled timers whenever the queue has doubled. Anyone who can connect can
+	 * have a timer started and canceled whose deadline is half an hour away.
+	 */
+	private void purgeCanceledTimers() {
+		if (this.timers.size() >= this.purgeSize) {
+			this.timers.removeIf((timer) -> timer.task == null);
+			this.purgeSize = Math.max(MIN_PURGE_SIZE, 2 * this.timers.size());
+		}
 	}
 
 	/** Drops all timers and ignores later ones. */
@@ -190,7 +206,7 @@ final class TimerQueue {
 			this.task = task;
 		}
 
-		/** Releases the task. The entry itself may stay queued until its deadline. */
+		/** Releases the task. The entry stays queued until its deadline or a purge. */
 		void cancel() {
 			this.task = null;
 		}

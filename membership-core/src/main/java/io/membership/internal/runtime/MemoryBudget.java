@@ -56,7 +56,8 @@ public final class MemoryBudget {
 		TOPIC_RELAY(2),
 		/**
 		 * Messages on streams. The limit applies twice: to those that are still arriving,
-		 * and separately to those that are being handled.
+		 * and separately to those that are being handled. With TLS, it also applies to
+		 * input that waits for a handshake.
 		 */
 		STREAMS(20),
 		/** Events that wait for the listeners of the application. */

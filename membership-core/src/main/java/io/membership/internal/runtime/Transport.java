@@ -105,6 +105,18 @@ public interface Transport {
 		void completed(byte[] reply);
 
 		/**
+		 * Called instead of {@link #completed(byte[])} if the reply still counts against
+		 * the byte budget. A callback that queues the reply must override this method.
+		 * @param reply the reply frame
+		 * @param release returns its bytes to the budget; must be called on the event
+		 * loop
+		 */
+		default void completed(byte[] reply, Runnable release) {
+			release.run();
+			completed(reply);
+		}
+
+		/**
 		 * The operation failed: connection refused (a {@link java.net.ConnectException},
 		 * which no other failure is) or reset, timeout, reply refused by the scanner, or
 		 * the peer closed before a complete reply had arrived

@@ -23,7 +23,8 @@ public interface TransportHandler {
 	 * @param from the sender's socket address
 	 * @param frame the whole frame, owned by the handler
 	 * @param reply answers with at most one frame; the handler must call one of its
-	 * methods exactly once, now or later
+	 * methods exactly once, now or later. Until then, the request counts against the
+	 * limits, even if its stream has ended
 	 */
 	void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply);
 

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param maxInboundStreams inbound streams open at the same time; more are closed
  * immediately
  * @param maxInboundStreamsPerAddress the same, for one remote IP address
- * @param inboundByteBudget bytes of unfinished inbound and reply frames that may be
- * buffered at the same time over all streams; a stream that would exceed it is closed
+ * @param inboundByteBudget bytes of received frames and outgoing replies that may be
+ * buffered at the same time over all streams; a stream that would exceed it is closed.
+ * Applies separately to input that waits for TLS handshakes
  * @param udpReceiveBufferBytes requested size of the socket's receive buffer; halved
  * until the operating system accepts it
  * @param tls protects the streams by TLS; {@code null} for plain TCP. Requires packets

@@ -55,7 +55,7 @@ class FramedConnectionTests extends AllSockets {
 		this.peer = this.node.connect();
 		this.peer.getOutputStream().write(this.frames, 0, this.frameBytes);
 		await("the first packet").until(() -> this.node.packets.size() == 1);
-		Map<?, ?> accepted = (Map<?, ?>) PrivateFields.get(this.node.transport, "acceptor", "limitsByChannel");
+		Map<?, ?> accepted = (Map<?, ?>) PrivateFields.get(this.node.transport, "acceptor", "permitsByChannel");
 		this.node.onLoop(() -> this.connection = (Channel) accepted.keySet().iterator().next());
 	}
 

@@ -69,9 +69,10 @@ public final class RefusalAdvice {
 			entry(TransportDrop.VERSION_INVALID,
 					new Advice("and this member do not both send their packets by TCP",
 							"Set membership.transport.packets of all members to the same value.")),
-			entry(TransportDrop.STREAM_LIMIT,
-					new Advice("opens more connections than this member takes",
-							"Raise membership.transport.max-inbound-streams and max-inbound-streams-per-address.")),
+			entry(TransportDrop.STREAM_LIMIT, new Advice("opens more connections than this member takes",
+					"Unless it is a member, restrict access to the gossip port. For many concurrent joins or calls, raise "
+							+ "membership.transport.max-inbound-streams and max-inbound-streams-per-address. "
+							+ "They do not change the limit of 8,192 persistent connections, or 1,024 from one address.")),
 			entry(TransportDrop.CONNECTION_STALLED,
 					new Advice("stopped receiving on an open connection, which was replaced",
 							"Unless that member was paused or has failed, check for firewalls that drop connections.")),

@@ -151,13 +151,26 @@ final class InboundRequests {
 		this.context.refusals().recordDrop(reason, from.getAddress().getHostAddress());
 	}
 
+	/**
+	 * Encodes and sends a reply. A small replayed request can ask for a large state, so
+	 * that counts against the memory budget while it waits, which keeps further requests
+	 * out. Its entries are shared with the member table.
+	 */
 	private void sendReply(FrameReply reply, Message message) {
+		long size = (message instanceof Message.PushPull state)
+				? state.userState().length + (long) Long.BYTES * state.nodes().size() : 0;
+		this.memory.adjustUsed(size);
 		runCodec(reply, () -> {
-			byte[] frame = this.codec.encodeReply(message);
-			this.context.runtime().execute(() -> {
-				this.context.metrics().addBytes(Direction.OUT, frame.length);
-				reply.send(frame);
-			});
+			try {
+				byte[] frame = this.codec.encodeReply(message);
+				this.context.runtime().execute(() -> {
+					this.context.metrics().addBytes(Direction.OUT, frame.length);
+					reply.send(frame);
+				});
+			}
+			finally {
+				this.context.runtime().execute(() -> this.memory.adjustUsed(-size));
+			}
 		});
 	}
 

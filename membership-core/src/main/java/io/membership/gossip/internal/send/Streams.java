@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 import io.membership.gossip.internal.MemberlistMetrics;
@@ -100,17 +101,20 @@ public final class Streams {
 	}
 
 	private void exchange(InetSocketAddress to, byte[] frame, Duration timeout, ReplyHandler handler) {
-		this.transport.exchange(to, frame, timeout, new Callback(handler, handler::onFailure, (reply) -> {
+		this.transport.exchange(to, frame, timeout, new Callback(handler, handler::onFailure, (reply, release) -> {
 			this.metrics.addBytes(Direction.IN, reply.length);
-			decodeReplyAsync(reply, handler);
+			decodeReplyAsync(reply, release, handler);
 		}));
 	}
 
 	/** Sends a message that is not answered. */
 	public void send(InetSocketAddress to, Message message, Duration timeout, Runnable sent,
 			Consumer<IOException> failed) {
-		encodeRequestAsync(message, failed, (frame) -> this.transport.sendFrame(to, frame, timeout,
-				new Callback(null, failed, (reply) -> sent.run())));
+		encodeRequestAsync(message, failed,
+				(frame) -> this.transport.sendFrame(to, frame, timeout, new Callback(null, failed, (reply, release) -> {
+					release.run();
+					sent.run();
+				})));
 	}
 
 	/** Lets the transport replace a stalled packet connection to a peer. */
@@ -141,33 +145,43 @@ public final class Streams {
 		});
 	}
 
-	private void decodeReplyAsync(byte[] frame, ReplyHandler handler) {
+	private void decodeReplyAsync(byte[] frame, Runnable releaseFrame, ReplyHandler handler) {
 		this.codecExecutor.execute(() -> {
-			try {
-				Message reply = this.codec.decodeReply(frame);
-				this.runtime.execute(() -> {
-					this.metrics.countReceivedMessage(reply.type());
-					if (reply instanceof Message.ErrorReply error) {
-						handler
-							.onFailure(new IOException("the peer refused the request: " + SafeText.of(error.error())));
-					}
-					else {
-						handler.onReply(reply);
-					}
-				});
-			}
-			catch (FrameRefusedException ex) {
-				this.metrics.increment(ex.reason());
-				this.runtime.execute(() -> handler.onFailure(ex));
-			}
-			catch (RuntimeException | StackOverflowError | OutOfMemoryError ex) {
-				this.runtime.execute(() -> handler.onFailure(asIoException(ex)));
-			}
+			Runnable notification = decodeReply(frame, handler);
+			this.runtime.execute(() -> {
+				releaseFrame.run();
+				notification.run();
+			});
 		});
 	}
 
+	/** Decodes a reply, and returns the task that passes the result to the handler. */
+	private Runnable decodeReply(byte[] frame, ReplyHandler handler) {
+		try {
+			Message reply = this.codec.decodeReply(frame);
+			return () -> deliverReply(reply, handler);
+		}
+		catch (FrameRefusedException ex) {
+			this.metrics.increment(ex.reason());
+			return () -> handler.onFailure(ex);
+		}
+		catch (RuntimeException | StackOverflowError | OutOfMemoryError ex) {
+			return () -> handler.onFailure(asIoException(ex));
+		}
+	}
+
+	private void deliverReply(Message reply, ReplyHandler handler) {
+		this.metrics.countReceivedMessage(reply.type());
+		if (reply instanceof Message.ErrorReply error) {
+			handler.onFailure(new IOException("the peer refused the request: " + SafeText.of(error.error())));
+		}
+		else {
+			handler.onReply(reply);
+		}
+	}
+
 	private record Callback(@Nullable ReplyHandler handler, Consumer<IOException> onFailure,
-			Consumer<byte[]> onReply) implements Transport.ExchangeCallback {
+			BiConsumer<byte[], Runnable> onReply) implements Transport.ExchangeCallback {
 
 		@Override
 		public boolean onConnected() {
@@ -188,7 +202,13 @@ public final class Streams {
 
 		@Override
 		public void completed(byte[] reply) {
-			this.onReply.accept(reply);
+			completed(reply, () -> {
+			});
+		}
+
+		@Override
+		public void completed(byte[] reply, Runnable release) {
+			this.onReply.accept(reply, release);
 		}
 
 		@Override
