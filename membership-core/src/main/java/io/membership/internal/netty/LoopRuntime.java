@@ -26,6 +26,9 @@ final class LoopRuntime implements NodeRuntime {
 
 	private volatile boolean closed;
 
+	/** Confined to the event loop. */
+	private int followUpTasks;
+
 	LoopRuntime(EventLoop loop, Executor blocking, ErrorBoundary boundary) {
 		this.loop = loop;
 		this.boundary = boundary;
@@ -60,7 +63,16 @@ final class LoopRuntime implements NodeRuntime {
 			return;
 		}
 		try {
-			this.loop.execute(() -> runUnlessClosed(task));
+			if (inEventLoop()) {
+				this.loop.execute(() -> {
+					this.followUpTasks--;
+					runUnlessClosed(task);
+				});
+				this.followUpTasks++;
+			}
+			else {
+				this.loop.execute(() -> runUnlessClosed(task));
+			}
 		}
 		catch (RejectedExecutionException ex) {
 			// The factory has been closed, and this transport with it.
@@ -110,6 +122,11 @@ final class LoopRuntime implements NodeRuntime {
 
 	TimerQueue timers() {
 		return this.timers;
+	}
+
+	/** Returns how many tasks are queued that the event loop itself has submitted. */
+	int followUpTasks() {
+		return this.followUpTasks;
 	}
 
 	boolean isClosed() {

@@ -1,7 +1,6 @@
 package io.membership.internal.netty;
 
 import java.net.InetSocketAddress;
-import java.util.concurrent.Executor;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -165,16 +164,31 @@ final class StreamTls {
 				&& start.getByte(start.readerIndex() + 1) == MAJOR_VERSION;
 	}
 
-	/**
-	 * Ignores the failure of a task that has outlived its connection. The pipeline is
-	 * empty by then, so Netty would log a stack trace for each abandoned handshake.
-	 */
+	/** Keeps Netty from logging warnings for each handshake that a peer abandons. */
 	private static final class QuietSslHandler extends SslHandler {
 
-		QuietSslHandler(SSLEngine engine, Executor taskExecutor) {
-			super(engine, taskExecutor);
+		private final TlsHandshakeHandler guard;
+
+		QuietSslHandler(SSLEngine engine, TlsHandshakeHandler guard) {
+			super(engine, guard);
+			this.guard = guard;
 		}
 
+		/**
+		 * Sends no {@code close_notify} during a handshake task. Netty cannot write it
+		 * then, and would give up with a warning after three seconds.
+		 */
+		@Override
+		public void close(ChannelHandlerContext context, ChannelPromise promise) throws Exception {
+			if (this.guard.hasRunningTask() && !handshakeFuture().isDone()) {
+				context.close(promise);
+			}
+			else {
+				super.close(context, promise);
+			}
+		}
+
+		/** A task can fail after the connection has ended, when no handler is left. */
 		@Override
 		public void exceptionCaught(ChannelHandlerContext context, Throwable cause) throws Exception {
 			if (!context.isRemoved()) {

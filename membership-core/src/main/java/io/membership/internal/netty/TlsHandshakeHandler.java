@@ -110,6 +110,10 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 		});
 	}
 
+	boolean hasRunningTask() {
+		return this.runningTasks > 0;
+	}
+
 	/** Ignores the reads that Netty's decoders request while auto-read is off. */
 	@Override
 	public void read(ChannelHandlerContext context) {

@@ -77,7 +77,7 @@ public final class RefusalAdvice {
 					new Advice("stopped receiving on an open connection, which was replaced",
 							"Unless that member was paused or has failed, check for firewalls that drop connections.")),
 			entry(TransportDrop.BYTE_BUDGET, new Advice("sends more than this member has memory for",
-					"Raise membership.limits.memory and TransportConfig.inboundByteBudget.")));
+					"Raise membership.limits.memory and TransportConfig.inboundByteBudget if it is a member. Otherwise, restrict access to the gossip port.")));
 
 	private RefusalAdvice() {
 	}
