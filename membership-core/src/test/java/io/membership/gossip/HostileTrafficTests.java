@@ -122,6 +122,23 @@ class HostileTrafficTests {
 	}
 
 	@Test
+	void aReplayedIndirectPingIsServedOnlyUpToALimitInEachProbeTimeout() {
+		SimulatedMember a = this.cluster.start("a");
+		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
+		Message.IndirectPing recorded = new Message.IndirectPing(1, evil.address.getAddress().getAddress(),
+				evil.address.getPort(), "gone", true, null, 0, "evil");
+		for (int round = 1; round <= 2; round++) {
+			for (int i = 0; i < 2100; i++) {
+				evil.send(a.address(), recorded);
+			}
+			this.cluster.advance(Duration.ofSeconds(2));
+			assertThat(evil.heard(Message.Nack.class).size()).isEqualTo(round * 2048);
+			assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.BYTE_BUDGET))
+				.isEqualTo(round * 52);
+		}
+	}
+
+	@Test
 	void anAccusationWithAnOverlongNameIsNotRebroadcast() {
 		SimulatedMember a = this.cluster.startMemberlist("a", Memberlists::quiet);
 		ScriptedPeer b = ScriptedPeer.joined(this.cluster, "b", a);

@@ -5,18 +5,25 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.Keyring;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.QueryAnswer;
+import io.membership.cluster.QueryListener;
+import io.membership.cluster.QueryRequest;
 import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.Message;
@@ -25,15 +32,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static io.membership.testing.Eventually.eventually;
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A stranger floods a member that has a heap of 64 MiB. The member must survive and keep
- * its real peers. {@code -Dmembership.flood.seconds} sets how long each flood lasts.
+ * A stranger floods a member that has a small heap. The member must survive and keep its
+ * real peers. {@code -Dmembership.flood.seconds} sets how long each flood lasts.
  */
 @Tag("ci")
 class FloodTests {
@@ -101,6 +110,41 @@ class FloodTests {
 		}
 	}
 
+	@ParameterizedTest
+	@MethodSource("setupsAndContents")
+	void connectionsWithoutAKeyOrACertificateDoNotFillTheHeap(ProtectedSetup setup, ConnectionFlood.Content content)
+			throws IOException {
+		List<byte[]> inputs = content.inputs(setup);
+		try (SmallProcess poor = new SmallProcess(this.folder, "poor", "", "-Dsetup=" + setup, "-Xmx128m",
+				"-XX:+ExitOnOutOfMemoryError")) {
+			for (ConnectionFlood.Ending ending : ConnectionFlood.Ending.values()) {
+				try (ConnectionFlood flood = new ConnectionFlood(poor.address(), inputs, ending)) {
+					for (int second = 0; second < SECONDS; second++) {
+						flood.run(Duration.ofSeconds(1));
+						assertThat(poor.usedHeap()).as("live heap with %s", ending).isLessThan(64_000_000);
+					}
+				}
+			}
+			try (Cluster newcomer = start(setup.config("newcomer"), poor)) {
+				byte[] payload = new byte[900_000];
+				new Random(1).nextBytes(payload);
+				QueryRequest call = QueryRequest.of("echo", payload)
+					.toNodes(List.of("poor"))
+					.withTimeout(Duration.ofSeconds(10));
+				eventually(() -> assertThat(result(newcomer.query(call, new QueryListener() {
+				}).result(), "the call").answers()).extracting(QueryAnswer::payload).containsExactly(payload));
+				eventually(() -> assertThat(poor.alive()).containsExactly("newcomer", "poor"));
+			}
+			assertThat(poor.log()).doesNotContain("OutOfMemoryError", "\tat io.netty");
+		}
+	}
+
+	static Stream<Arguments> setupsAndContents() {
+		return Stream.of(ProtectedSetup.values())
+			.flatMap((setup) -> Stream.of(ConnectionFlood.Content.values())
+				.map((content) -> Arguments.of(setup, content)));
+	}
+
 	/** A flood can evict members that have not answered a probe yet. */
 	private static void awaitProbes(SmallProcess poor) {
 		eventually(() -> assertThat(poor.ask("probed").split(" ")).contains("first", "second"));
@@ -137,8 +181,11 @@ class FloodTests {
 	}
 
 	private static Cluster start(String name, String key, SmallProcess seed) throws IOException {
-		Cluster started = InternalCluster.create(ClusterConfig.of(SmallMember.config(name, key)),
-				NettyTransportFactory.shared());
+		return start(SmallMember.config(name, key), seed);
+	}
+
+	private static Cluster start(MemberlistConfig config, SmallProcess seed) throws IOException {
+		Cluster started = InternalCluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
 		started.start();
 		eventually(() -> assertThat(
 				result(started.join(List.of(Addresses.format(seed.address())), false), "the join").reached())

@@ -17,6 +17,7 @@ import io.membership.ClusterMember;
 import io.membership.Keyring;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.InternalMemberlist;
@@ -35,15 +36,25 @@ public final class SmallMember {
 	}
 
 	/**
-	 * Runs the member until its input ends.
+	 * Runs the member until its input ends. If the system property {@code setup} names a
+	 * {@link ProtectedSetup}, it uses that, and echoes queries.
 	 * @param arguments its name, and its encryption key or an empty string
 	 * @throws IOException if it cannot start
 	 */
 	public static void main(String[] arguments) throws IOException {
 		// for the log
 		System.setOut(System.err);
-		Cluster cluster = InternalCluster.create(ClusterConfig.of(config(arguments[0], arguments[1])),
-				NettyTransportFactory.shared());
+		String setup = System.getProperty("setup");
+		MemberlistConfig config = (setup != null) ? ProtectedSetup.valueOf(setup).config(arguments[0])
+				: config(arguments[0], arguments[1]);
+		Cluster cluster = InternalCluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
+		if (setup != null) {
+			cluster.subscribe((event) -> {
+				if (event instanceof SerfEvent.Query call) {
+					call.query().respond(call.query().payload());
+				}
+			});
+		}
 		cluster.start();
 		answer(Integer.toString(cluster.memberlist().localMember().address().getPort()));
 		BufferedReader questions = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -11,7 +11,7 @@ import java.util.List;
 import io.membership.testing.JavaCommand;
 import io.membership.testing.TestProcess;
 
-/** A {@link SmallMember} in a JVM with a heap of 64 MiB. */
+/** A {@link SmallMember} in a JVM with a heap of 64 MiB, unless an option changes it. */
 final class SmallProcess implements AutoCloseable {
 
 	private final TestProcess process;

@@ -19,13 +19,13 @@ import io.netty.handler.ssl.SslProvider;
 import org.jspecify.annotations.Nullable;
 
 /** Engines for tests, with certificates of the tests. */
-final class TestTls {
+public final class TestTls {
 
 	private TestTls() {
 	}
 
 	/** Engines that trust the authority of the tests. */
-	static TlsEngines engines(TestCertificates own) throws IOException {
+	public static TlsEngines engines(TestCertificates own) throws IOException {
 		SSLContext context = context(own);
 		return (peer) -> context.createSSLEngine(peer.getHostString(), peer.getPort());
 	}

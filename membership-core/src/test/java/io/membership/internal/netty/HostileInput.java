@@ -1,0 +1,126 @@
+package io.membership.internal.netty;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.stream.Stream;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLParameters;
+
+import io.membership.TlsEngines;
+import io.membership.internal.wire.MessageType;
+import io.membership.testing.TestCertificates;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.ssl.SslHandler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What a peer can send without having a key or a certificate. */
+public final class HostileInput {
+
+	private static final int RECORD_HEADER_BYTES = 5;
+
+	private HostileInput() {
+	}
+
+	/** Returns a stream frame that looks encrypted. */
+	public static byte[] undecryptableFrame(int bytes) {
+		return ByteBuffer.allocate(bytes)
+			.put((byte) MessageType.ENCRYPT.code())
+			.putInt(bytes - 5)
+			.put((byte) 1)
+			.array();
+	}
+
+	/** Returns what precedes a stream if packets travel over TCP. */
+	public static byte[] streamHeader() {
+		return drain(PacketFrames.encodeStreamHeader());
+	}
+
+	/** Returns a packet for TCP that requests an acknowledgment. */
+	public static byte[] packetFrame(byte[] packet) {
+		return drain(PacketFrames.encodePacket(TestNode.LOOPBACK, packet, true));
+	}
+
+	/**
+	 * Returns a valid ClientHello.
+	 * @param applicationProtocols how many to offer; each takes two bytes, and becomes a
+	 * string that the server keeps
+	 */
+	public static byte[] clientHello(String protocol, int applicationProtocols) throws IOException {
+		SSLEngine client = TestTls.enginesWithoutCertificate().create(TestNode.LOOPBACK);
+		client.setUseClientMode(true);
+		SSLParameters parameters = client.getSSLParameters();
+		parameters.setProtocols(new String[] { protocol });
+		parameters.setApplicationProtocols(Collections.nCopies(applicationProtocols, "a").toArray(String[]::new));
+		client.setSSLParameters(parameters);
+		ByteBuffer records = ByteBuffer.allocate(4 * client.getSession().getPacketBufferSize());
+		do {
+			client.wrap(ByteBuffer.allocate(0), records);
+		}
+		while (client.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NEED_WRAP);
+		return Arrays.copyOf(records.array(), records.position());
+	}
+
+	/** Returns all that a client with a valid certificate has sent on one connection. */
+	public static byte[] recordedTlsClient(String protocol) throws IOException {
+		TlsEngines engines = TestTls.engines(TestCertificates.MEMBER);
+		SSLEngine clientEngine = engines.create(TestNode.LOOPBACK);
+		clientEngine.setUseClientMode(true);
+		clientEngine.setEnabledProtocols(new String[] { protocol });
+		SSLEngine serverEngine = engines.create(TestNode.LOOPBACK);
+		serverEngine.setUseClientMode(false);
+		serverEngine.setNeedClientAuth(true);
+		EmbeddedChannel client = new EmbeddedChannel(new SslHandler(clientEngine));
+		EmbeddedChannel server = new EmbeddedChannel(new SslHandler(serverEngine));
+		client.writeAndFlush(Unpooled.wrappedBuffer(new byte[100_000]));
+		ByteArrayOutputStream recording = new ByteArrayOutputStream();
+		for (ByteBuf sent = client.readOutbound(); sent != null; sent = client.readOutbound()) {
+			recording.writeBytes(ByteBufUtil.getBytes(sent));
+			server.writeInbound(sent);
+			for (ByteBuf answer = server.readOutbound(); answer != null; answer = server.readOutbound()) {
+				client.writeInbound(answer);
+			}
+		}
+		client.finishAndReleaseAll();
+		server.finishAndReleaseAll();
+		assertThat(recording.size()).isGreaterThan(100_000);
+		return recording.toByteArray();
+	}
+
+	/** Returns one record with a ClientHello and 3,900 empty handshake messages. */
+	public static byte[] helloWithEmptyMessages() throws IOException {
+		byte[] record = concat(clientHello("TLSv1.2", 0), repeat(new byte[] { 16, 0, 0, 0 }, 3900));
+		return ByteBuffer.wrap(record).putShort(3, (short) (record.length - RECORD_HEADER_BYTES)).array();
+	}
+
+	/** Returns "user canceled" warnings, which a TLS 1.2 handshake ignores. */
+	public static byte[] warningAlerts(int bytes) {
+		byte[] alert = { 21, 3, 3, 0, 2, 1, 90 };
+		return repeat(alert, bytes / alert.length);
+	}
+
+	public static byte[] repeat(byte[] part, int times) {
+		return concat(Collections.nCopies(times, part).toArray(byte[][]::new));
+	}
+
+	public static byte[] concat(byte[]... parts) {
+		ByteArrayOutputStream all = new ByteArrayOutputStream();
+		Stream.of(parts).forEach(all::writeBytes);
+		return all.toByteArray();
+	}
+
+	private static byte[] drain(ByteBuf buffer) {
+		byte[] bytes = ByteBufUtil.getBytes(buffer);
+		buffer.release();
+		return bytes;
+	}
+
+}

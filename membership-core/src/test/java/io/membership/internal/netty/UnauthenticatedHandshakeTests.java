@@ -1,0 +1,248 @@
+package io.membership.internal.netty;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+import ch.qos.logback.classic.Level;
+import io.membership.PacketProtocol;
+import io.membership.TlsEngines;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.TransportOptions;
+import io.membership.testing.PrivateFields;
+import io.membership.testing.RecordedLog;
+import io.membership.testing.TestCertificates;
+import io.netty.channel.Channel;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What a member with TLS holds for a peer whose certificate it has not verified. */
+class UnauthenticatedHandshakeTests extends AllSockets {
+
+	private static final int MAX_READ_BYTES = 64 * 1024;
+
+	private InspectedTransport transport;
+
+	private TestNode member;
+
+	@BeforeEach
+	void start() throws IOException {
+		this.transport = new InspectedTransport(this.factory, this.sockets);
+		this.member = new TestNode(this.transport, options(16 << 20)).start();
+	}
+
+	@AfterEach
+	void stop() throws IOException {
+		if (this.member != null) {
+			this.transport.close();
+		}
+	}
+
+	@Test
+	void aConnectionIsNotReadWhileItsHandshakeTaskWaits() throws IOException {
+		this.transport.holdTasks();
+		try (SocketChannel peer = SocketChannel.open(this.member.address())) {
+			peer.write(ByteBuffer.wrap(HostileInput.clientHello("TLSv1.3", 0)));
+			await("the task").until(() -> this.transport.heldTasks() == 1);
+			Channel connection = this.transport.awaitInboundChannel();
+			peer.configureBlocking(false);
+			for (int i = 0; i < 100; i++) {
+				peer.write(ByteBuffer.allocate(MAX_READ_BYTES));
+				assertThat(
+						this.transport.onLoop(() -> InspectedTransport.bufferBytes(connection.pipeline().get("tls"))))
+					.isZero();
+			}
+			eventually(() -> assertThat(this.transport.handshakeInputBytes()).isBetween(1L, (long) MAX_READ_BYTES));
+			assertThat(this.member.drops).isEmpty();
+		}
+		this.transport.releaseTasks();
+		this.transport.awaitEverythingReturned();
+	}
+
+	@Test
+	void waitingInputBeyondItsBudgetIsRefused() throws IOException {
+		this.transport.close();
+		this.member = new TestNode(this.transport, options(3000)).start();
+		this.transport.holdTasks();
+		byte[] input = HostileInput.concat(HostileInput.clientHello("TLSv1.3", 0), new byte[6000]);
+		this.transport.send(input);
+		this.transport.send(input);
+		eventually(() -> assertThat(this.member.drops).containsOnly(TransportDrop.BYTE_BUDGET));
+		this.transport.releaseTasks();
+		this.transport.awaitEverythingReturned();
+	}
+
+	@Test
+	void aHandshakeThatIsPaddedWithAlertsIsClosedAtItsByteLimit() throws IOException {
+		this.transport.send(HostileInput.concat(HostileInput.clientHello("TLSv1.2", 0),
+				HostileInput.warningAlerts(2_000_000), new byte[] { 22, 3, 3, 1, 0 }));
+		await("the drop").until(() -> !this.member.drops.isEmpty());
+		assertThat(this.member.drops).containsExactly(TransportDrop.TOO_LARGE);
+		this.transport.awaitEverythingReturned();
+	}
+
+	@Test
+	void theByteLimitAlsoAppliesToAServer() throws IOException {
+		try (ServerSocket seed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			Outcome outcome = this.member.exchange((InetSocketAddress) seed.getLocalSocketAddress(),
+					TestFrames.frame(1), TestNode.TIMEOUT);
+			try (Socket server = seed.accept()) {
+				server.getOutputStream().write(HostileInput.warningAlerts(TlsHandshakeHandler.MAX_HANDSHAKE_BYTES + 7));
+				assertThat(outcome.failure()).hasMessageContaining("the TLS handshake is longer than");
+			}
+		}
+		assertThat(this.member.drops).containsExactly(TransportDrop.TOO_LARGE);
+		this.transport.awaitEverythingReturned();
+	}
+
+	@Test
+	void recordsThatExpandWaitOutsideTheEngines() throws IOException {
+		this.transport.holdTasks();
+		byte[] record = HostileInput.helloWithEmptyMessages();
+		for (int i = 1; i <= 40; i++) {
+			this.transport.send(record);
+			int sent = i;
+			await("the record").until(() -> countConnections(UnauthenticatedHandshakeTests::hasTask)
+					+ countConnections((connection) -> !connection.config().isAutoRead()) == sent);
+		}
+		assertThat(countConnections(UnauthenticatedHandshakeTests::hasTask) * record.length)
+			.isLessThanOrEqualTo(HandshakeLimiter.MAX_PERMITS);
+		assertThat(this.member.drops).isEmpty();
+		this.transport.releaseTasks();
+		this.transport.awaitEverythingReturned();
+	}
+
+	@Test
+	void anAbandonedHandshakeKeepsItsPermitsUntilItsTaskHasRun() throws IOException {
+		abandonHandshake();
+		assertThat(this.transport.handshakePermits()).isEqualTo(HandshakeLimiter.MIN_PERMITS_PER_HANDSHAKE);
+		this.transport.releaseTasks();
+		this.transport.awaitEverythingReturned();
+	}
+
+	@Test
+	void anAbandonedHandshakeCausesNoWarningFromNetty() throws IOException {
+		try (RecordedLog log = new RecordedLog("io.netty", Level.WARN)) {
+			abandonHandshake();
+			this.transport.releaseTasks();
+			this.member.transport.runtime().awaitQueuedTasks();
+			assertThat(log.messages()).isEmpty();
+		}
+	}
+
+	@Test
+	void aSilentConnectionHoldsNoPermit() throws IOException {
+		for (int i = 0; i < 30; i++) {
+			this.transport.send(new byte[0]);
+		}
+		await("the connections").until(() -> this.transport.inboundChannels().size() == 30);
+		assertThat(this.transport.handshakePermits()).isZero();
+		assertAnHonestPeerIsServed();
+		assertThat(this.member.drops).isEmpty();
+	}
+
+	@Test
+	@Tag("ci")
+	void handshakesThatFallSilentAreClosedWhenOthersNeedTheirPermits() throws IOException {
+		byte[] hello = HostileInput.clientHello("TLSv1.3", 15_000);
+		for (int sent = 0; sent < HandshakeLimiter.MAX_PERMITS / 2; sent += hello.length) {
+			assertThat(this.transport.send(hello).getInputStream().read()).isEqualTo(22);
+		}
+		assertAnHonestPeerIsServed();
+		assertThat(this.member.drops).containsOnly(TransportDrop.STREAM_TIMEOUT);
+		this.transport.awaitEverythingReturned();
+	}
+
+	@Test
+	@Tag("ci")
+	void handshakesThatTogetherExceedThePermitsWaitAndAllSucceed() throws IOException {
+		TlsEngines engines = TestTls.engines(TestCertificates.RENEWED);
+		TestNode peer = new TestNode(this.factory, TestTls.options((address) -> {
+			SSLEngine engine = engines.create(address);
+			SSLParameters parameters = engine.getSSLParameters();
+			parameters.setApplicationProtocols(Collections.nCopies(100, "a".repeat(200)).toArray(String[]::new));
+			engine.setSSLParameters(parameters);
+			return engine;
+		}, PacketProtocol.TCP)).start();
+		this.transport.holdTasks();
+		List<Outcome> outcomes = IntStream.range(0, 40)
+			.mapToObj((size) -> peer.exchange(this.member.address(), TestFrames.frame(size), TestNode.TIMEOUT))
+			.toList();
+		await("a waiting handshake").until(() -> this.transport.sizeOf("tls", "handshakeLimiter", "waiting") > 0);
+		this.transport.releaseTasks();
+		for (int size = 0; size < outcomes.size(); size++) {
+			assertThat(outcomes.get(size).reply()).isEqualTo(TestFrames.frame(size));
+		}
+		assertThat(this.member.drops).isEmpty();
+		this.transport.awaitEverythingReturned();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "TLSv1.2", "TLSv1.3" })
+	@Tag("ci")
+	void fiveMegabytesDirectlyBehindAHandshakeArriveIntact(String protocol) throws IOException {
+		this.member.onFrame = (frame, reply) -> reply.close();
+		byte[] frame = TestFrames.frame(5_000_000);
+		try (SSLSocket peer = (SSLSocket) TestTls.context(TestCertificates.RENEWED)
+			.getSocketFactory()
+			.createSocket(this.member.address().getAddress(), this.member.address().getPort())) {
+			peer.setEnabledProtocols(new String[] { protocol });
+			peer.getOutputStream().write(HostileInput.concat(HostileInput.streamHeader(), frame));
+			assertThat(peer.getInputStream().read()).isEqualTo(-1);
+		}
+		assertThat(this.member.frames.get(0).bytes()).isEqualTo(frame);
+		this.transport.awaitEverythingReturned();
+	}
+
+	/** Sends an empty ClientHello, and resets the connection before its task fails. */
+	private void abandonHandshake() throws IOException {
+		this.transport.holdTasks();
+		this.transport.send(new byte[] { 22, 3, 3, 0, 4, 1, 0, 0, 0 });
+		await("the task").until(() -> this.transport.heldTasks() == 1);
+		Channel connection = this.transport.awaitInboundChannel();
+		this.transport.resetConnections();
+		await("the reset").until(() -> connection.pipeline().first() == null);
+	}
+
+	private void assertAnHonestPeerIsServed() throws IOException {
+		TestNode peer = new TestNode(this.factory, options(1 << 20)).start();
+		assertThat(peer.exchange(this.member.address(), TestFrames.frame(1), TestNode.TIMEOUT).reply())
+			.isEqualTo(TestFrames.frame(1));
+	}
+
+	private long countConnections(Predicate<Channel> condition) {
+		List<Channel> connections = this.transport.inboundChannels();
+		return this.transport.onLoop(() -> connections.stream().filter(condition).count());
+	}
+
+	private static boolean hasTask(Channel connection) {
+		return (int) PrivateFields.get(connection.pipeline().get(TlsHandshakeHandler.class), "runningTasks") > 0;
+	}
+
+	private static TransportOptions options(int byteBudget) throws IOException {
+		return new TransportOptions(TestNode.LOOPBACK, Duration.ofHours(1), TransportOptions.DEFAULT_MAX_FRAME_BYTES,
+				64, 64, byteBudget, 65536, TestTls.engines(TestCertificates.MEMBER), PacketProtocol.TCP);
+	}
+
+}
