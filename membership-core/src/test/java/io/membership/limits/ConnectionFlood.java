@@ -6,9 +6,12 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 import io.membership.internal.netty.HostileInput;
 import io.membership.internal.wire.CodecSettings;
@@ -30,6 +33,8 @@ final class ConnectionFlood implements AutoCloseable {
 
 	private final ByteBuffer[] unsent;
 
+	private int connections;
+
 	ConnectionFlood(InetSocketAddress target, List<byte[]> inputs, Ending ending) {
 		this.target = target;
 		this.inputs = inputs;
@@ -45,9 +50,10 @@ final class ConnectionFlood implements AutoCloseable {
 			if (this.sockets[i] == null || !this.sockets[i].isOpen()) {
 				this.sockets[i] = SocketChannel.open();
 				this.sockets[i].configureBlocking(false);
-				// A reset discards what the sender's buffer still holds.
-				this.sockets[i].setOption(StandardSocketOptions.SO_SNDBUF, 64 * 1024);
-				this.unsent[i] = ByteBuffer.wrap(this.inputs.get(i % this.inputs.size()));
+				if (this.ending == Ending.RESET) {
+					this.sockets[i].setOption(StandardSocketOptions.SO_SNDBUF, 64 * 1024);
+				}
+				this.unsent[i] = ByteBuffer.wrap(this.inputs.get(this.connections++ % this.inputs.size()));
 			}
 			try {
 				advance(this.sockets[i], this.unsent[i]);
@@ -65,13 +71,17 @@ final class ConnectionFlood implements AutoCloseable {
 			return;
 		}
 		if (input.hasRemaining()) {
-			int bytes = Math.min(input.remaining(), 128 * 1024);
+			int bytes = Math.min(input.remaining(), 1024 * 1024);
 			input.position(input.position() + socket.write(input.slice(input.position(), bytes)));
 			return;
 		}
 		switch (this.ending) {
 			case CLOSE -> socket.close();
-			case RESET -> socket.setOption(StandardSocketOptions.SO_LINGER, 0).close();
+			case RESET -> {
+				// Let the last bytes leave, because a reset discards them.
+				LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(2));
+				socket.setOption(StandardSocketOptions.SO_LINGER, 0).close();
+			}
 			case SILENCE -> Thread.yield();
 			case ENDLESS_DATA -> input.rewind();
 		}
@@ -89,7 +99,7 @@ final class ConnectionFlood implements AutoCloseable {
 	/** What a connection does after its input. */
 	enum Ending {
 
-		RESET(4), ENDLESS_DATA(200), SILENCE(400), CLOSE(20);
+		RESET(2), ENDLESS_DATA(200), SILENCE(400), CLOSE(20);
 
 		private final int connections;
 
@@ -121,12 +131,11 @@ final class ConnectionFlood implements AutoCloseable {
 		}
 
 		private byte[] packets() {
-			byte[] large = HostileInput.packetFrame(new byte[60_000]);
+			// An unknown encryption version is rejected quickly, so more of these get in.
+			byte[] large = HostileInput.packetFrame(HostileInput.repeat(new byte[] { 2 }, 60_000));
 			return switch (this) {
-				case GARBAGE -> HostileInput.repeat(large, 50);
-				case RECORDING -> HostileInput.repeat(HostileInput.packetFrame(new PacketCodec(codecSettings())
-					.encode(List.of(MessageCodec.encode(new Message.Ack(1, new byte[1000]))), false)
-					.get(0)), 100);
+				case GARBAGE -> Arrays.copyOf(HostileInput.repeat(large, 51), 50 * large.length + 10);
+				case RECORDING -> HostileInput.repeat(HostileInput.packetFrame(indirectPing()), 2000);
 				case START_OF_AN_EXCHANGE -> Arrays.copyOf(large, large.length - 1);
 			};
 		}
@@ -134,19 +143,30 @@ final class ConnectionFlood implements AutoCloseable {
 		private List<byte[]> handshakes() throws IOException {
 			return switch (this) {
 				case GARBAGE -> List.of(new byte[100_000], HostileInput.helloWithEmptyMessages(), HostileInput
-					.concat(HostileInput.clientHello("TLSv1.2", 0), HostileInput.warningAlerts(2_000_000)));
+					.concat(HostileInput.clientHello("TLSv1.2"), HostileInput.warningAlerts(2_000_000)));
 				case RECORDING ->
 					List.of(HostileInput.recordedTlsClient("TLSv1.2"), HostileInput.recordedTlsClient("TLSv1.3"));
-				case START_OF_AN_EXCHANGE ->
-					List.of(HostileInput.clientHello("TLSv1.3", 0), HostileInput.clientHello("TLSv1.3", 15_000));
+				case START_OF_AN_EXCHANGE -> List.of(HostileInput.helloWithManyAuthorities());
 			};
+		}
+
+		private static byte[] indirectPing() {
+			byte[] loopback = { 127, 0, 0, 1 };
+			Message ping = new Message.IndirectPing(1, loopback, 1, "gone", true, loopback, 1, "prober");
+			return new PacketCodec(codecSettings()).encode(List.of(MessageCodec.encode(ping)), false).get(0);
 		}
 
 		/** Returns what a member with the key has sent. */
 		private static byte[] pushPull(int bytes) {
-			byte[] state = new byte[bytes];
-			new Random(1).nextBytes(state);
-			return new StreamCodec(codecSettings()).encodeRequest(new Message.PushPull(true, List.of(), state));
+			Random random = new Random(1);
+			List<Message.NodeState> departed = new ArrayList<>();
+			for (int i = 0; i < bytes / 500; i++) {
+				byte[] metadata = new byte[500];
+				random.nextBytes(metadata);
+				departed.add(new Message.NodeState("departed-" + i, new byte[] { 127, 0, 0, 1 }, 1, metadata, 1, 3,
+						new byte[] { 1, 5, 2, 2, 5, 5 }));
+			}
+			return new StreamCodec(codecSettings()).encodeRequest(new Message.PushPull(true, departed, new byte[0]));
 		}
 
 		private static CodecSettings codecSettings() {

@@ -119,7 +119,9 @@ class FloodTests {
 				"-XX:+ExitOnOutOfMemoryError")) {
 			for (ConnectionFlood.Ending ending : ConnectionFlood.Ending.values()) {
 				try (ConnectionFlood flood = new ConnectionFlood(poor.address(), inputs, ending)) {
-					for (int second = 0; second < SECONDS; second++) {
+					// Reset connections come one after the other, so they need longer.
+					int seconds = (ending == ConnectionFlood.Ending.RESET) ? 3 * SECONDS : SECONDS;
+					for (int second = 0; second < seconds; second++) {
 						flood.run(Duration.ofSeconds(1));
 						assertThat(poor.usedHeap()).as("live heap with %s", ending).isLessThan(64_000_000);
 					}

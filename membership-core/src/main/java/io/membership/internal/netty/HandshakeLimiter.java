@@ -6,35 +6,32 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.Timer;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-import io.membership.internal.runtime.LimitedExecutor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the memory and the threads of a member's unfinished TLS handshakes.
+ * Limits the memory of a member's unfinished TLS handshakes in one direction.
  * <p>
- * An engine parses its input into objects of up to 40 times the size, and keeps some of
- * them until the handshake ends. A handshake therefore needs a permit for each byte that
- * it passes to its engine, and waits if there is none. A connection that has sent nothing
- * holds none. Confined to the event loop.
+ * An engine parses its input into objects of up to about 40 times the size, and keeps
+ * some of them until the handshake ends. A handshake therefore needs a permit for each
+ * byte that it passes to its engine, and waits if there is none. A connection that has
+ * sent nothing holds none. Confined to the event loop.
  */
 final class HandshakeLimiter {
 
-	/** The input of all engines, which can become 15 MiB. */
-	static final int MAX_PERMITS = 384 * 1024;
-
 	/** Covers the engine itself, which a queued task retains after a reset. */
 	static final int MIN_PERMITS_PER_HANDSHAKE = 512;
-
-	private static final int MAX_CONCURRENT_TASKS = 20;
 
 	private static final long STALL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
 	private final LoopRuntime runtime;
 
 	private final Executor taskExecutor;
+
+	private final int maxPermits;
 
 	private final Map<Handshake, Integer> permitsByHandshake = new HashMap<>();
 
@@ -52,9 +49,10 @@ final class HandshakeLimiter {
 
 	private TimerQueue.@Nullable Timer stallTimer;
 
-	HandshakeLimiter(LoopRuntime runtime) {
+	HandshakeLimiter(LoopRuntime runtime, Executor taskExecutor, int maxPermits) {
 		this.runtime = runtime;
-		this.taskExecutor = new LimitedExecutor(runtime.blockingExecutor(), MAX_CONCURRENT_TASKS);
+		this.taskExecutor = taskExecutor;
+		this.maxPermits = maxPermits;
 	}
 
 	/**
@@ -64,7 +62,7 @@ final class HandshakeLimiter {
 	boolean tryAcquire(Handshake handshake, int bytes) {
 		boolean begun = permitsOf(handshake) > 0;
 		int permits = begun ? bytes : Math.max(bytes, MIN_PERMITS_PER_HANDSHAKE);
-		boolean available = this.usedPermits + permits <= (begun ? MAX_PERMITS : MAX_PERMITS / 2);
+		boolean available = this.usedPermits + permits <= (begun ? this.maxPermits : this.maxPermits / 2);
 		if (begun && !available && this.exempt == null) {
 			this.exempt = handshake;
 		}

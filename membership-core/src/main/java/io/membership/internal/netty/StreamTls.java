@@ -1,12 +1,14 @@
 package io.membership.internal.netty;
 
 import java.net.InetSocketAddress;
+import java.util.concurrent.Executor;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 import io.membership.TlsEngines;
 import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.TransportDrop;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -38,9 +40,21 @@ final class StreamTls {
 	 */
 	private static final String HANDLER_NAME = "tls";
 
+	private static final int MAX_CONCURRENT_HANDSHAKE_TASKS = 20;
+
+	static final int INBOUND_HANDSHAKE_PERMITS = 384 * 1024;
+
+	private static final int OUTBOUND_HANDSHAKE_PERMITS = 192 * 1024;
+
 	private final @Nullable TlsEngines engines;
 
-	private final HandshakeLimiter handshakeLimiter;
+	private final HandshakeLimiter inboundLimiter;
+
+	/**
+	 * Separate, because two members could otherwise spend all permits on each other's
+	 * hellos, and have none to read the responses.
+	 */
+	private final HandshakeLimiter outboundLimiter;
 
 	/**
 	 * Limits the input that waits for a handshake. It is separate from the budget for
@@ -53,7 +67,10 @@ final class StreamTls {
 	StreamTls(StreamContext streamContext) {
 		this.engines = streamContext.options().tls();
 		this.streamContext = streamContext;
-		this.handshakeLimiter = new HandshakeLimiter(streamContext.runtime());
+		LoopRuntime runtime = streamContext.runtime();
+		Executor taskExecutor = new LimitedExecutor(runtime.blockingExecutor(), MAX_CONCURRENT_HANDSHAKE_TASKS);
+		this.inboundLimiter = new HandshakeLimiter(runtime, taskExecutor, INBOUND_HANDSHAKE_PERMITS);
+		this.outboundLimiter = new HandshakeLimiter(runtime, taskExecutor, OUTBOUND_HANDSHAKE_PERMITS);
 		this.handshakeInputBudget = new ByteBudget(streamContext.options().inboundByteBudget());
 	}
 
@@ -79,8 +96,8 @@ final class StreamTls {
 		if (inbound) {
 			engine.setNeedClientAuth(true);
 		}
-		TlsHandshakeHandler guard = new TlsHandshakeHandler(peer, inbound, this.streamContext, this.handshakeLimiter,
-				this.handshakeInputBudget);
+		TlsHandshakeHandler guard = new TlsHandshakeHandler(peer, inbound, this.streamContext,
+				inbound ? this.inboundLimiter : this.outboundLimiter, this.handshakeInputBudget);
 		QuietSslHandler handler = new QuietSslHandler(engine, guard);
 		// Disable Netty's handshake timeout, which would be reported as a TLS failure.
 		// Every connection already has a deadline.

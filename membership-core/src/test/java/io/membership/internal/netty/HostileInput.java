@@ -2,14 +2,17 @@ package io.membership.internal.netty;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.stream.Stream;
 
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLEngineResult;
-import javax.net.ssl.SSLParameters;
 
 import io.membership.TlsEngines;
 import io.membership.internal.wire.MessageType;
@@ -49,24 +52,35 @@ public final class HostileInput {
 		return drain(PacketFrames.encodePacket(TestNode.LOOPBACK, packet, true));
 	}
 
-	/**
-	 * Returns a valid ClientHello.
-	 * @param applicationProtocols how many to offer; each takes two bytes, and becomes a
-	 * string that the server keeps
-	 */
-	public static byte[] clientHello(String protocol, int applicationProtocols) throws IOException {
+	public static byte[] clientHello(String protocol) throws IOException {
 		SSLEngine client = TestTls.enginesWithoutCertificate().create(TestNode.LOOPBACK);
 		client.setUseClientMode(true);
-		SSLParameters parameters = client.getSSLParameters();
-		parameters.setProtocols(new String[] { protocol });
-		parameters.setApplicationProtocols(Collections.nCopies(applicationProtocols, "a").toArray(String[]::new));
-		client.setSSLParameters(parameters);
-		ByteBuffer records = ByteBuffer.allocate(4 * client.getSession().getPacketBufferSize());
-		do {
-			client.wrap(ByteBuffer.allocate(0), records);
+		client.setEnabledProtocols(new String[] { protocol });
+		ByteBuffer record = ByteBuffer.allocate(client.getSession().getPacketBufferSize());
+		client.wrap(ByteBuffer.allocate(0), record);
+		return Arrays.copyOf(record.array(), record.position());
+	}
+
+	/**
+	 * Returns a valid ClientHello of 15,500 bytes that lists thousands of authorities
+	 * with empty names, which the server parses and keeps (RFC 8446, section 4.2.4).
+	 */
+	public static byte[] helloWithManyAuthorities() throws IOException {
+		byte[] plain = clientHello("TLSv1.3");
+		byte[] real = authorityName();
+		byte[] names = concat(new byte[] { 0, (byte) real.length }, real,
+				repeat(new byte[] { 0, 2, 0x30, 0 }, (15_500 - plain.length - real.length) / 4));
+		ByteBuffer hello = ByteBuffer.allocate(plain.length + 6 + names.length).put(plain);
+		hello.putShort((short) 47).putShort((short) (names.length + 2)).putShort((short) names.length).put(names);
+		int sessionId = 43;
+		int cipherSuites = sessionId + 1 + hello.get(sessionId);
+		int compression = cipherSuites + 2 + hello.getShort(cipherSuites);
+		int extensions = compression + 1 + hello.get(compression);
+		// Correct the lengths of the record, the message, and the extensions.
+		for (int field : List.of(3, 7, extensions)) {
+			hello.putShort(field, (short) (hello.capacity() - field - 2));
 		}
-		while (client.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NEED_WRAP);
-		return Arrays.copyOf(records.array(), records.position());
+		return hello.array();
 	}
 
 	/** Returns all that a client with a valid certificate has sent on one connection. */
@@ -97,7 +111,7 @@ public final class HostileInput {
 
 	/** Returns one record with a ClientHello and 3,900 empty handshake messages. */
 	public static byte[] helloWithEmptyMessages() throws IOException {
-		byte[] record = concat(clientHello("TLSv1.2", 0), repeat(new byte[] { 16, 0, 0, 0 }, 3900));
+		byte[] record = concat(clientHello("TLSv1.2"), repeat(new byte[] { 16, 0, 0, 0 }, 3900));
 		return ByteBuffer.wrap(record).putShort(3, (short) (record.length - RECORD_HEADER_BYTES)).array();
 	}
 
@@ -115,6 +129,17 @@ public final class HostileInput {
 		ByteArrayOutputStream all = new ByteArrayOutputStream();
 		Stream.of(parts).forEach(all::writeBytes);
 		return all.toByteArray();
+	}
+
+	private static byte[] authorityName() throws IOException {
+		try (InputStream pem = TestCertificates.authority()) {
+			return ((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(pem))
+				.getSubjectX500Principal()
+				.getEncoded();
+		}
+		catch (CertificateException ex) {
+			throw new IOException(ex);
+		}
 	}
 
 	private static byte[] drain(ByteBuf buffer) {

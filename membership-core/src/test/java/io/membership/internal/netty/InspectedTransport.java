@@ -136,7 +136,8 @@ final class InspectedTransport implements TransportFactory, AutoCloseable {
 	}
 
 	int handshakePermits() {
-		return onLoop(() -> (int) field("tls", "handshakeLimiter", "usedPermits"));
+		return onLoop(() -> (int) field("tls", "inboundLimiter", "usedPermits")
+				+ (int) field("tls", "outboundLimiter", "usedPermits"));
 	}
 
 	int streamPermits() {
@@ -160,7 +161,7 @@ final class InspectedTransport implements TransportFactory, AutoCloseable {
 			assertThat(onLoop(() -> field("acceptor", "persistentLimits", "total"))).as("connections").isEqualTo(0);
 			assertThat(handshakeInputBytes()).as("input of handshakes").isZero();
 			assertThat(handshakePermits()).as("permits of handshakes").isZero();
-			assertThat(sizeOf("tls", "handshakeLimiter", "waiting")).as("waiting handshakes").isZero();
+			assertThat(sizeOf("tls", "inboundLimiter", "waiting")).as("waiting handshakes").isZero();
 		});
 	}
 

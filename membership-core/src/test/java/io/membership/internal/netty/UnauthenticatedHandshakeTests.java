@@ -63,7 +63,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	void aConnectionIsNotReadWhileItsHandshakeTaskWaits() throws IOException {
 		this.transport.holdTasks();
 		try (SocketChannel peer = SocketChannel.open(this.member.address())) {
-			peer.write(ByteBuffer.wrap(HostileInput.clientHello("TLSv1.3", 0)));
+			peer.write(ByteBuffer.wrap(HostileInput.clientHello("TLSv1.3")));
 			await("the task").until(() -> this.transport.heldTasks() == 1);
 			Channel connection = this.transport.awaitInboundChannel();
 			peer.configureBlocking(false);
@@ -85,7 +85,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 		this.transport.close();
 		this.member = new TestNode(this.transport, options(3000)).start();
 		this.transport.holdTasks();
-		byte[] input = HostileInput.concat(HostileInput.clientHello("TLSv1.3", 0), new byte[6000]);
+		byte[] input = HostileInput.concat(HostileInput.clientHello("TLSv1.3"), new byte[6000]);
 		this.transport.send(input);
 		this.transport.send(input);
 		eventually(() -> assertThat(this.member.drops).containsOnly(TransportDrop.BYTE_BUDGET));
@@ -95,7 +95,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 
 	@Test
 	void aHandshakeThatIsPaddedWithAlertsIsClosedAtItsByteLimit() throws IOException {
-		this.transport.send(HostileInput.concat(HostileInput.clientHello("TLSv1.2", 0),
+		this.transport.send(HostileInput.concat(HostileInput.clientHello("TLSv1.2"),
 				HostileInput.warningAlerts(2_000_000), new byte[] { 22, 3, 3, 1, 0 }));
 		await("the drop").until(() -> !this.member.drops.isEmpty());
 		assertThat(this.member.drops).containsExactly(TransportDrop.TOO_LARGE);
@@ -127,7 +127,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 					+ countConnections((connection) -> !connection.config().isAutoRead()) == sent);
 		}
 		assertThat(countConnections(UnauthenticatedHandshakeTests::hasTask) * record.length)
-			.isLessThanOrEqualTo(HandshakeLimiter.MAX_PERMITS);
+			.isLessThanOrEqualTo(StreamTls.INBOUND_HANDSHAKE_PERMITS);
 		assertThat(this.member.drops).isEmpty();
 		this.transport.releaseTasks();
 		this.transport.awaitEverythingReturned();
@@ -165,10 +165,13 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	@Test
 	@Tag("ci")
 	void handshakesThatFallSilentAreClosedWhenOthersNeedTheirPermits() throws IOException {
-		byte[] hello = HostileInput.clientHello("TLSv1.3", 15_000);
-		for (int sent = 0; sent < HandshakeLimiter.MAX_PERMITS / 2; sent += hello.length) {
+		byte[] hello = HostileInput.helloWithManyAuthorities();
+		for (int sent = 0; sent < StreamTls.INBOUND_HANDSHAKE_PERMITS / 2; sent += hello.length) {
 			assertThat(this.transport.send(hello).getInputStream().read()).isEqualTo(22);
 		}
+		TestNode server = new TestNode(this.factory, options(1 << 20)).start();
+		assertThat(this.member.exchange(server.address(), TestFrames.frame(1), TestNode.TIMEOUT).reply()).hasSize(5);
+		assertThat(this.member.drops).as("drops after an outbound handshake").isEmpty();
 		assertAnHonestPeerIsServed();
 		assertThat(this.member.drops).containsOnly(TransportDrop.STREAM_TIMEOUT);
 		this.transport.awaitEverythingReturned();
@@ -189,7 +192,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 		List<Outcome> outcomes = IntStream.range(0, 40)
 			.mapToObj((size) -> peer.exchange(this.member.address(), TestFrames.frame(size), TestNode.TIMEOUT))
 			.toList();
-		await("a waiting handshake").until(() -> this.transport.sizeOf("tls", "handshakeLimiter", "waiting") > 0);
+		await("a waiting handshake").until(() -> this.transport.sizeOf("tls", "inboundLimiter", "waiting") > 0);
 		this.transport.releaseTasks();
 		for (int size = 0; size < outcomes.size(); size++) {
 			assertThat(outcomes.get(size).reply()).isEqualTo(TestFrames.frame(size));
