@@ -1,6 +1,7 @@
 package io.membership.spring.autoconfigure;
 
 import java.net.InetSocketAddress;
+import java.security.KeyManagementException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.cert.Certificate;
@@ -18,6 +19,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
 import io.membership.ConfigException;
@@ -28,6 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
 import org.springframework.boot.ssl.NoSuchSslBundleException;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundleKey;
@@ -101,7 +105,7 @@ final class SslBundleEngines implements TlsEngines {
 			requireStore(stores.getKeyStore(), "has no certificate for this member", "keystore");
 			requireStore(stores.getTrustStore(), "has no trusted certificate authorities", "truststore");
 		}
-		LoadedBundle loaded = new LoadedBundle(bundle.createSslContext(), bundle.getOptions(), generation,
+		LoadedBundle loaded = new LoadedBundle(createSslContext(bundle), bundle.getOptions(), generation,
 				readCertificateChains(bundle), comparableTrustSettings(bundle));
 		try {
 			// The JDK validates ciphers and protocols only when they are used. Begin a
@@ -118,14 +122,38 @@ final class SslBundleEngines implements TlsEngines {
 		}
 	}
 
+	private static SSLContext createSslContext(SslBundle bundle) {
+		SSLContext context = bundle.createSslContext();
+		// Leave the context of any other bundle as it is, because it may be shared, or
+		// have
+		// stricter trust managers than the bundle reveals.
+		boolean standard = bundle instanceof PropertiesSslBundle
+				|| bundle.getClass() == SslBundle.of(SslStoreBundle.NONE).getClass();
+		if (standard && hasDefaultManagers(bundle)
+				&& bundle.getManagers().getTrustManagers()[0] instanceof X509ExtendedTrustManager trust) {
+			try {
+				context.init(bundle.getManagers().getKeyManagers(),
+						new TrustManager[] { new PolicyLimitingTrustManager(trust) }, null);
+			}
+			catch (KeyManagementException ex) {
+				throw new IllegalStateException("Cannot use the stores of membership.ssl.bundle", ex);
+			}
+		}
+		return context;
+	}
+
+	private static boolean hasDefaultManagers(SslBundle bundle) {
+		return bundle.getManagers().getClass() == SslManagerBundle.from(SslStoreBundle.NONE, SslBundleKey.NONE)
+			.getClass();
+	}
+
 	/** Returns a value that is equal only for bundles that admit the same peers. */
 	private static Object comparableTrustSettings(SslBundle bundle) {
 		SslManagerBundle managers = bundle.getManagers();
 		// Only Spring Boot's default managers can be compared. Custom ones can depend on
 		// more than the truststore, such as a revocation list, so each of their reloads
 		// counts as a change.
-		if (managers.getClass() == SslManagerBundle.from(SslStoreBundle.NONE, SslBundleKey.NONE).getClass()
-				&& managers.getTrustManagers()[0] instanceof X509TrustManager trust) {
+		if (hasDefaultManagers(bundle) && managers.getTrustManagers()[0] instanceof X509TrustManager trust) {
 			SslOptions options = bundle.getOptions();
 			return List.of(Set.copyOf(List.of(trust.getAcceptedIssuers())), bundle.getProtocol(),
 					Arrays.toString(options.getEnabledProtocols()), Arrays.toString(options.getCiphers()));
