@@ -1,8 +1,7 @@
 package io.membership.internal.netty;
 
 /**
- * Limits the total bytes that a member's streams hold in received frames and outgoing
- * replies. Confined to the event loop.
+ * Limits the total bytes that a member's connections hold. Confined to the event loop.
  */
 final class ByteBudget {
 

@@ -31,6 +31,9 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 
 	static final int MAX_QUEUED_BYTES = 64 * 1024;
 
+	/** The objects around an unsent packet, here or in Netty's queue. */
+	static final int PACKET_OVERHEAD_BYTES = 400;
+
 	/** Connect timeout; the next packet then retries. */
 	private static final long CONNECT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -62,6 +65,8 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 
 	private final StreamContext streamContext;
 
+	private final ByteBudget sendBudget;
+
 	private final Consumer<PacketConnection> closeListener;
 
 	private final Deque<QueuedPacket> queuedPackets = new ArrayDeque<>();
@@ -73,6 +78,9 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	private TimerQueue.Timer closeTimer;
 
 	private int queuedBytes;
+
+	/** Includes those in Netty's queue. */
+	private int unsentPackets;
 
 	private long ackRequestedAtNanos;
 
@@ -93,10 +101,11 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 	private @Nullable Channel channel;
 
 	PacketConnection(InetSocketAddress peer, InetSocketAddress boundAddress, StreamContext streamContext,
-			Consumer<PacketConnection> closeListener) {
+			ByteBudget sendBudget, Consumer<PacketConnection> closeListener) {
 		this.peer = peer;
 		this.boundAddress = boundAddress;
 		this.streamContext = streamContext;
+		this.sendBudget = sendBudget;
 		this.closeListener = closeListener;
 		this.openedAtNanos = streamContext.runtime().nanoTime();
 		this.ackRequestedAtNanos = this.openedAtNanos - ACK_INTERVAL_NANOS;
@@ -145,9 +154,18 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 
 	/** Queues a packet, and writes it as soon as the connection is ready and writable. */
 	void send(byte[] packet, @Nullable FailureCallback onFailure) {
-		QueuedPacket added = new QueuedPacket(packet, onFailure);
+		int size = packet.length + PACKET_OVERHEAD_BYTES;
+		QueuedPacket added = new QueuedPacket(packet, onFailure, this.sendBudget.tryReserve(size) ? size : 0);
+		this.unsentPackets++;
 		if (this.connectFailure != null) {
 			failPacket(added, this.connectFailure);
+			return;
+		}
+		// One packet at a time needs no budget, so peers that do not read cannot cut this
+		// member off from the others.
+		if (added.reservedBytes == 0 && this.unsentPackets > 1) {
+			this.streamContext.boundary().reportDrop(TransportDrop.BYTE_BUDGET, this.peer);
+			failPacket(added, new IOException("the memory budget for unsent packets is exhausted"));
 			return;
 		}
 		this.usedSinceIdleCheck = true;
@@ -168,7 +186,10 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 			QueuedPacket next = dequeuePacket();
 			connection.write(PacketFrames.encodePacket(this.boundAddress, next.packet, requestAckIfDue()))
 				.addListener((result) -> {
-					if (!result.isSuccess()) {
+					if (result.isSuccess()) {
+						releasePacket(next);
+					}
+					else {
 						failPacket(next, result.cause());
 					}
 				});
@@ -302,13 +323,19 @@ final class PacketConnection extends ChannelInboundHandlerAdapter {
 
 	/** Reports a failure in a separate task, never inside the call to {@link #send}. */
 	private void failPacket(QueuedPacket packet, Throwable cause) {
+		releasePacket(packet);
 		if (packet.onFailure != null) {
 			FailureCallback onFailure = packet.onFailure;
 			this.streamContext.runtime().execute(() -> onFailure.failed(cause));
 		}
 	}
 
-	private record QueuedPacket(byte[] packet, @Nullable FailureCallback onFailure) {
+	private void releasePacket(QueuedPacket packet) {
+		this.unsentPackets--;
+		this.sendBudget.release(packet.reservedBytes);
+	}
+
+	private record QueuedPacket(byte[] packet, @Nullable FailureCallback onFailure, int reservedBytes) {
 	}
 
 }

@@ -28,12 +28,19 @@ final class PacketConnections implements PacketOutput {
 
 	private final InetSocketAddress boundAddress;
 
+	/**
+	 * Limits the unsent packets of all connections. An outsider can replay a ping, and
+	 * have the acks sent to a thousand ports that do not read.
+	 */
+	private final ByteBudget sendBudget;
+
 	private final Map<InetSocketAddress, PacketConnection> connectionsByPeer = new LinkedHashMap<>(16, 0.75f, true);
 
 	PacketConnections(Connector connector, StreamContext streamContext, InetSocketAddress boundAddress) {
 		this.connector = connector;
 		this.streamContext = streamContext;
 		this.boundAddress = boundAddress;
+		this.sendBudget = new ByteBudget(streamContext.options().inboundByteBudget());
 	}
 
 	@Override
@@ -50,7 +57,7 @@ final class PacketConnections implements PacketOutput {
 		PacketConnection connection = this.connectionsByPeer.get(to);
 		if (connection == null) {
 			evictIfFull();
-			connection = new PacketConnection(to, this.boundAddress, this.streamContext,
+			connection = new PacketConnection(to, this.boundAddress, this.streamContext, this.sendBudget,
 					(closed) -> this.connectionsByPeer.remove(closed.peer(), closed));
 			this.connectionsByPeer.put(to, connection);
 			connection.connect(this.connector);

@@ -56,8 +56,8 @@ public final class MemoryBudget {
 		TOPIC_RELAY(2),
 		/**
 		 * Messages on streams. The limit applies twice: to those that are still arriving,
-		 * and separately to those that are being handled. With TLS, it also applies to
-		 * input that waits for a handshake.
+		 * and separately to those that are being handled. Input that waits for a TLS
+		 * handshake, and unsent packets over TCP, each have the same limit.
 		 */
 		STREAMS(20),
 		/** Events that wait for the listeners of the application. */

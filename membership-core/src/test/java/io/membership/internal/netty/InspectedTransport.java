@@ -135,6 +135,10 @@ final class InspectedTransport implements TransportFactory, AutoCloseable {
 		return usedBytes("tls", "handshakeInputBudget");
 	}
 
+	long unsentPacketBytes() {
+		return usedBytes("packetOutput", "sendBudget");
+	}
+
 	int handshakePermits() {
 		return onLoop(() -> (int) field("tls", "inboundLimiter", "usedPermits")
 				+ (int) field("tls", "outboundLimiter", "usedPermits"));

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.Keyring;
@@ -24,6 +25,7 @@ import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
+import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageType;
@@ -213,6 +215,25 @@ class UnauthenticatedStreamTests extends AllSockets {
 			connection.unsafe().outboundBuffer().addFlush();
 			return connection.unsafe().outboundBuffer().size();
 		})).isOne();
+	}
+
+	@Test
+	void unsentPacketsShareOneBudgetButLeaveRoomForAPeerWithoutABacklog() throws IOException {
+		TransportOptions options = new TransportOptions(TestNode.LOOPBACK, TestNode.TIMEOUT, 1000, 10, 10,
+				10 * (1 + PacketConnection.PACKET_OVERHEAD_BYTES), 65536, null, PacketProtocol.TCP);
+		this.transport = new InspectedTransport(this.factory, this.sockets);
+		TestNode node = new TestNode(this.transport, options).start();
+		TestNode first = new TestNode(this.factory, TestTls.options(null, PacketProtocol.TCP)).start();
+		TestNode second = new TestNode(this.factory, TestTls.options(null, PacketProtocol.TCP)).start();
+		// Neither connection can be established before this task ends.
+		node.onLoop(() -> Stream.of(first, second).forEach((peer) -> {
+			for (int i = 0; i < 12; i++) {
+				node.transport.sendPacket(peer.address(), new byte[1], null);
+			}
+		}));
+		assertThat(node.drops).hasSize(2 + 11).containsOnly(TransportDrop.BYTE_BUDGET);
+		await("the packets").until(() -> first.packets.size() == 10 && second.packets.size() == 1);
+		assertThat(this.transport.unsentPacketBytes()).isZero();
 	}
 
 	@Test
