@@ -128,11 +128,11 @@ class HostileTrafficTests {
 		Message.IndirectPing recorded = new Message.IndirectPing(1, evil.address.getAddress().getAddress(),
 				evil.address.getPort(), "gone", true, null, 0, "evil");
 		for (int round = 1; round <= 2; round++) {
-			for (int i = 0; i < 2100; i++) {
-				evil.send(a.address(), recorded);
+			for (int i = 0; i < 2074; i++) {
+				evil.send(a.address(), recorded, recorded);
 			}
 			this.cluster.advance(Duration.ofSeconds(2));
-			assertThat(evil.heard(Message.Nack.class).size()).isEqualTo(round * 2048);
+			assertThat(evil.heard(Message.Nack.class).size()).isEqualTo(round * 4096);
 			assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.BYTE_BUDGET))
 				.isEqualTo(round * 52);
 		}

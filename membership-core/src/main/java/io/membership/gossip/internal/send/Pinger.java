@@ -38,6 +38,8 @@ public final class Pinger {
 
 	private final DelegateDispatcher delegateDispatcher;
 
+	private int pendingTimeouts;
+
 	public Pinger(NodeContext context, LocalAddress localAddress, MemberTable table, AckHandlers acks,
 			PacketSender sender, DelegateDispatcher delegateDispatcher) {
 		this.context = context;
@@ -118,11 +120,18 @@ public final class Pinger {
 		long sequence = this.acks.nextSequence();
 		this.acks.register(sequence, acked);
 		send.accept(sequence);
+		this.pendingTimeouts++;
 		this.context.pauseDetector().schedule(this.context.config().probe().timeout().toNanos(), () -> {
+			this.pendingTimeouts--;
 			if (this.acks.remove(sequence)) {
 				timedOut.run();
 			}
 		});
+	}
+
+	/** Returns how many pings still have a timer, which an ack does not cancel. */
+	public int pendingTimeouts() {
+		return this.pendingTimeouts;
 	}
 
 	/**

@@ -40,7 +40,9 @@ class PromiseTraceTests {
 	@ValueSource(strings = { "internals/guarantee-tests.md", "internals/security-tests.md" })
 	void everyRowNamesTestsThatExistAndAreNotSlow(String document) {
 		List<Path> sources = findJavaFiles(ROOT.toFile()).toList();
-		assertThat(rowsOf(readDocument(document))).isNotEmpty().allSatisfy((row) -> {
+		// The table of memory bounds is not one of promises.
+		String promises = readDocument(document).replaceAll("(?m)^\\| Holder .*(\\n\\|.*)+", "");
+		assertThat(rowsOf(promises)).isNotEmpty().allSatisfy((row) -> {
 			assertThat(row.get(1).split(", ")).allMatch(TEST.asMatchPredicate());
 			assertThat(TEST.matcher(row.get(1))
 				.results()
