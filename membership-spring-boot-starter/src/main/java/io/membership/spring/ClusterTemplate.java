@@ -112,7 +112,8 @@ public interface ClusterTemplate {
 	void updateTags(Map<String, String> tags);
 
 	/**
-	 * Removes tags of this member.
+	 * Removes tags of this member. Does nothing if the member has left the cluster or
+	 * stopped, so it is safe to call during shutdown.
 	 * @param names the names of the tags
 	 */
 	void removeTags(String... names);

@@ -82,7 +82,26 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 
 	@Override
 	public void removeTags(String... names) {
-		await(requireRunningCluster().updateTags(Map.of(), List.of(names)));
+		try {
+			await(requireRunningCluster().updateTags(Map.of(), List.of(names)));
+		}
+		catch (IllegalStateException ex) {
+			// Spring Boot calls readiness listeners as a context closes, and an exception
+			// would keep it open. Check afterward, because the member can stop during the
+			// call.
+			if (!isLeavingOrStopped()) {
+				throw ex;
+			}
+		}
+	}
+
+	private boolean isLeavingOrStopped() {
+		return switch (this.node.cluster().map(InternalCluster::state).orElse(LifecycleState.NEW)) {
+			case NEW -> false;
+			case ALIVE, NAME_LOST ->
+				!this.node.memberlist().isRunning() || !this.node.memberlist().localMember().status().isPresent();
+			case LEAVING, LEFT, SHUTDOWN -> true;
+		};
 	}
 
 	@Override

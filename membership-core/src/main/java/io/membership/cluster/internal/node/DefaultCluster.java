@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -149,8 +150,14 @@ public final class DefaultCluster implements InternalCluster {
 	}
 
 	private CompletableFuture<Void> changeTags(Map<String, String> tags, Predicate<String> remove) {
-		return Futures.callCatching(
-				() -> loopCalls().completeOffLoop(requireRunningParts().tagAnnouncer.updateTags(tags, remove)));
+		return Futures.callCatching(() -> {
+			// A member that has lost its name can return, and must not bring a removed
+			// tag back.
+			boolean removesWhileWithdrawn = tags.isEmpty() && state() == LifecycleState.NAME_LOST;
+			ClusterParts parts = removesWhileWithdrawn ? Objects.requireNonNull(this.core.parts())
+					: requireRunningParts();
+			return loopCalls().completeOffLoop(parts.tagAnnouncer.updateTags(tags, remove));
+		});
 	}
 
 	@Override
