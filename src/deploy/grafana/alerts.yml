@@ -1,6 +1,7 @@
 # Prometheus alert rules. Load them with rule_files. They support scrape and push intervals of up to 60 seconds.
 # Members with the same membership_cluster label (membership.cluster-name) form one cluster, and the instance label identifies a member.
 # Keep spaces around comparison operators: the tests rely on them.
+# Mimir and Grafana Cloud accept 20 rules in a group by default. Groups are evaluated independently, so keep a recorded series with its readers.
 groups:
   - name: membership
     rules:
@@ -35,23 +36,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $value }} member(s) of {{ or $labels.membership_cluster `the cluster` }} failed"
-          description: "Search the log of another member for 'has failed'. If the process has exited, start it. If it does not respond, check its host and network. If it is gone for good, remove it with DELETE /actuator/cluster/{name}."
-
-      # One partition fails many members at once, so this takes four separate failures, or more than two for each member.
-      # The alert then lasts until ten minutes pass without a failure, because the restarts of a crash loop slow down.
-      - alert: MembershipFlapping
-        expr: >-
-          max by (membership_cluster) (increase(membership_member_events_total{event="failed"}[10m])) > 0
-          and on (membership_cluster) (
-            (changes(membership_member_events_total{event="failed"}[15m]) > 3
-              or increase(membership_member_events_total{event="failed"}[15m]) > 3.5 > ignoring (event, status) 2 * max_over_time(membership_members{status="alive"}[15m]))
-            and ignoring (event) increase(membership_member_events_total{event="joined"}[15m]) > 3.5
-            or ALERTS{alertname="MembershipFlapping", alertstate="firing"})
-        labels:
-          severity: critical
-        annotations:
-          summary: "Members of {{ or $labels.membership_cluster `the cluster` }} keep failing and rejoining"
-          description: "Search the logs for 'has failed' to find the member that most others report. If its process has exited, fix the crash. If it does not respond, replace the instance or repair its network."
+          description: "Search the log of another member for 'has failed'. If the process has exited, start it. If it does not respond, check its host and network. If it is gone for good, remove it with DELETE /actuator/cluster/{name}, which requires management.endpoint.cluster.access=unrestricted."
 
       # Members are sampled at different times, so recent joins and leaves explain some difference. They do not end a firing alert.
       - alert: MembershipViewsDiffer
@@ -100,18 +85,6 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} reaches other members by TCP, but not by UDP"
           description: "Calls fail, events are delayed, and a leave looks like a failure. Allow UDP to the gossip port in both directions, or set membership.transport.packets=tcp on all members."
-
-      # A stopped member's heartbeat age is NaN. VictoriaMetrics discards NaN, so look for the absence of a number.
-      - alert: MembershipStopped
-        expr: >-
-          last_over_time(membership_health_score[100s]) and membership_health_score
-          unless on (membership_cluster, instance) last_over_time(membership_heartbeat_age_seconds[100s]) >= 0
-        for: 3m
-        labels:
-          severity: critical
-        annotations:
-          summary: "The application on {{ $labels.instance }} is running, but its member has stopped"
-          description: "Find the reason in its log, and restart the application."
 
       # A poorly connected member causes failed probes and refutations on all members, but it has the most of both.
       - record: instance:membership_refutations_total:weighted
@@ -164,16 +137,6 @@ groups:
         annotations:
           summary: "{{ $value }} events are waiting for a listener on {{ $labels.instance }}"
           description: "A listener of the application is blocked or too slow. Take a thread dump to find it, and restart the application."
-
-      - alert: MembershipMessagesDropped
-        expr: >-
-          increase(membership_messages_dropped_total[5m]) > 0
-          or increase(membership_topic_undelivered_total[5m]) > 0
-        labels:
-          severity: warning
-        annotations:
-          summary: "{{ $labels.instance }} is losing application messages ({{ $labels.reason }})"
-          description: "Publish less, or fix the slow listener or unreachable member. The log has the details."
 
       - alert: MembershipMemoryUsageHigh
         expr: >-
@@ -231,3 +194,45 @@ groups:
         annotations:
           summary: "No member of {{ or $labels.membership_cluster `the cluster` }} runs {{ $labels.membership_job }}"
           description: "Restart failed members or repair the network to restore the quorum."
+
+  - name: membership-lifecycle
+    rules:
+      # One partition fails many members at once, so this takes four separate failures, or more than two for each member.
+      # The alert then lasts until ten minutes pass without a failure, because the restarts of a crash loop slow down.
+      - alert: MembershipFlapping
+        expr: >-
+          max by (membership_cluster) (increase(membership_member_events_total{event="failed"}[10m])) > 0
+          and on (membership_cluster) (
+            (changes(membership_member_events_total{event="failed"}[15m]) > 3
+              or increase(membership_member_events_total{event="failed"}[15m]) > 3.5 > ignoring (event, status) 2 * max_over_time(membership_members{status="alive"}[15m]))
+            and ignoring (event) increase(membership_member_events_total{event="joined"}[15m]) > 3.5
+            or ALERTS{alertname="MembershipFlapping", alertstate="firing"})
+        labels:
+          severity: critical
+        annotations:
+          summary: "Members of {{ or $labels.membership_cluster `the cluster` }} keep failing and rejoining"
+          description: "Search the logs for 'has failed' to find the member that most others report. If its process has exited, fix the crash. If it does not respond, replace the instance or repair its network."
+
+      # A stopped member's heartbeat age is NaN. VictoriaMetrics discards NaN, so look for the absence of a number.
+      - alert: MembershipStopped
+        expr: >-
+          last_over_time(membership_health_score[100s]) and membership_health_score
+          unless on (membership_cluster, instance) last_over_time(membership_heartbeat_age_seconds[100s]) >= 0
+        for: 3m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The application on {{ $labels.instance }} is running, but its member has stopped"
+          description: "Find the reason in its log, and restart the application."
+
+  - name: membership-messages
+    rules:
+      - alert: MembershipMessagesDropped
+        expr: >-
+          increase(membership_messages_dropped_total[5m]) > 0
+          or increase(membership_topic_undelivered_total[5m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is losing application messages ({{ $labels.reason }})"
+          description: "Publish less, or fix the slow listener or unreachable member. The log has the details."

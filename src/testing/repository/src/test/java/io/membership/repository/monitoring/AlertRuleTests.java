@@ -54,6 +54,19 @@ class AlertRuleTests {
 
 	@Test
 	@Tag("checks")
+	void everyGroupFitsMimirsDefaultLimitAndRecordsTheSeriesThatItReads() throws IOException {
+		String[] groups = Files.readString(PrometheusQuery.GRAFANA_FOLDER.resolve("alerts.yml")).split("  - name: ");
+		assertThat(groups).hasSizeGreaterThan(1).allSatisfy((group) -> {
+			assertThat(Pattern.compile("- (alert|record): ").matcher(group).results()).hasSizeLessThanOrEqualTo(20);
+			Pattern.compile("\\w+:membership_\\w+:\\w+")
+				.matcher(group)
+				.results()
+				.forEach((series) -> assertThat(group).contains("- record: " + series.group()));
+		});
+	}
+
+	@Test
+	@Tag("checks")
 	void everyAlertHasATestInWhichItFires() throws IOException {
 		String tests = Files.readString(PrometheusQuery.GRAFANA_FOLDER.resolve("alerts-test.yml"))
 				+ IncidentDrillTests.incidents().map((incident) -> incident.lastingAlerts).toList();
