@@ -24,6 +24,7 @@ import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberJoinedEvent;
 import io.membership.spring.event.MemberLeftEvent;
+import io.membership.spring.event.MemberReapedEvent;
 import io.membership.spring.event.MemberRecoveredEvent;
 import io.membership.spring.event.MemberSuspectedEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
@@ -196,6 +197,30 @@ class MemberStatusTests {
 		this.cluster.advance(MOMENT);
 		assertThat(this.events).hasSize(earlierEvents);
 		assertThat(this.application.template().member("peer")).isEmpty();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void aPeerThatIsDroppedFromAFullListIsReaped(Protocol protocol) {
+		SimulatedCluster.Builder builder = SimulatedCluster.of(0);
+		this.cluster = ((protocol == Protocol.SERF) ? builder : builder.memberlist()).start();
+		// Only a peer that has not been probed yet can be dropped.
+		this.self = this.cluster.create("self", this.cluster.simulation().nextAddress(),
+				(config) -> config.withMemberlist((gossip) -> gossip.withMembers((members) -> members.withMax(2))
+					.withProbe((probe) -> probe.withInterval(Duration.ofMinutes(10)))));
+		this.application = new SimulatedApplication(this.cluster,
+				(protocol == Protocol.SERF) ? this.self.cluster() : this.self.memberlist(), this.events::add);
+		this.self.start();
+		this.peer = this.cluster.start("peer");
+		SimulatedMember other = this.cluster.start("other");
+		this.peer.join(this.self);
+		this.cluster.await("the join", () -> this.self.statusOf("peer") != null, LIMIT);
+		this.cluster.partition(this.peer);
+		other.join(this.self);
+		this.cluster.advance(MOMENT);
+		assertThat(this.events).filteredOn((event) -> event.getMember().name().equals("peer"))
+			.hasExactlyElementsOfTypes(MemberJoinedEvent.class, MemberReapedEvent.class);
+		assertThat(names(this.application.template().members())).containsExactly("other", "self");
 	}
 
 	@Test
