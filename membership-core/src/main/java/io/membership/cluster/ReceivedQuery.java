@@ -52,7 +52,8 @@ public interface ReceivedQuery {
 	String source();
 
 	/**
-	 * Returns how long an answer is still accepted.
+	 * Returns how long an answer is still accepted. This is an upper bound: if the query
+	 * arrived while this process was paused, its sender can stop waiting much earlier.
 	 * @return the time left; zero after the deadline
 	 */
 	Duration remaining();

@@ -1,7 +1,7 @@
 package io.membership.gossip;
 
 /**
- * Limits the memory that remote nodes can cause a member to use.
+ * Limits the memory for data from remote nodes.
  * <p>
  * Immutable, and not intended to be implemented by applications.
  *
@@ -10,11 +10,12 @@ package io.membership.gossip;
 public interface LimitsConfig {
 
 	/**
-	 * Budget in bytes for all data received from peers: members, events, queries,
-	 * broadcasts, partially received messages, and events pending for listeners. When it
-	 * is exceeded, the member rejects new data or evicts the oldest. The service catalog
-	 * has a separate budget of the same size. Zero means a quarter of the heap. Raise it
-	 * for a large cluster on a small heap; allow 7 to 15 KB for each member.
+	 * Budget in bytes for most data received from peers: members, events, queries,
+	 * broadcasts, partially received messages, and events pending for listeners. It does
+	 * not cover timers, connections, or the topic and job state of each peer. When it is
+	 * exceeded, the member rejects new data or evicts the oldest. The service catalog has
+	 * a separate budget of the same size. Zero means a quarter of the heap. Raise it for
+	 * a large cluster on a small heap; allow 7 to 15 KB for each member.
 	 */
 	long memory();
 

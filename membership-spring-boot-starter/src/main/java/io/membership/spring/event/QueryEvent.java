@@ -63,7 +63,9 @@ public final class QueryEvent extends ApplicationEvent {
 	}
 
 	/**
-	 * Returns the time for which an answer is still accepted.
+	 * Returns the time for which an answer is still accepted. This is an upper bound: if
+	 * the query arrived while this process was paused, its sender can stop waiting much
+	 * earlier.
 	 * @return the time left; zero after the deadline
 	 */
 	public Duration getRemaining() {

@@ -40,10 +40,10 @@ final class Plot {
 	private static final List<Chart> GROWTH_CHARTS = List.of(new Chart("idle", "packets", "Idle: packets a second"),
 			new Chart("idle", "kb", "Idle: KB a second"), new Chart("idle", "heap", "Idle: KB of heap"),
 			new Chart("join", "packets", "All join: packets"), new Chart("join", "kb", "All join: KB"),
-			new Chart("join", "converged_s", "All join: seconds after the last"),
+			new Chart("join", "converged_s", "All join: member lists agree, s"),
 			new Chart("lose a third", "packets", "A third is lost: packets"),
 			new Chart("lose a third", "kb", "A third is lost: KB"),
-			new Chart("lose a third", "converged_s", "A third is lost: seconds"));
+			new Chart("lose a third", "converged_s", "A third is lost: lists agree, s"));
 
 	private static final int COLUMNS = 3;
 
