@@ -1,6 +1,9 @@
 package com.example.orders;
 
-import io.membership.cluster.Cluster;
+import java.nio.charset.StandardCharsets;
+
+import io.membership.cluster.SerfEvent;
+import io.membership.spring.ClusterTemplate;
 import io.membership.test.ClusterEvents;
 import io.membership.test.MembershipTest;
 import io.membership.test.TestCluster;
@@ -15,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ClusterTests {
 
 	@Autowired
-	private Cluster application;
+	private ClusterTemplate application;
 
 	@Autowired
 	private TestCluster cluster;
@@ -46,6 +49,21 @@ class ClusterTests {
 		this.cluster.heal();
 		this.cluster.awaitAgreement();
 		assertThat(this.events).containsInOrder("member-1 failed", "member-1 joined");
+	}
+
+	@Tag("ci")
+	@Test
+	void aMemberAnswersACall() {
+		try (var handler = this.cluster.member("member-3").cluster().subscribe((event) -> {
+			if (event instanceof SerfEvent.Query call && call.query().name().equals("stock")) {
+				call.query().respond("{\"count\":7}".getBytes(StandardCharsets.UTF_8));
+			}
+		})) {
+			assertThat(this.application.ask("member-3", "stock").answer(Stock.class)).isEqualTo(new Stock(7));
+		}
+	}
+
+	record Stock(int count) {
 	}
 
 }

@@ -10,7 +10,7 @@ import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 import static org.mockito.Mockito.verify;
 
-@SpringBootTest
+@SpringBootTest(properties = "membership.enabled=false")
 @Import(DeploymentsTests.Deployments.class)
 class DeploymentsTests {
 

@@ -1,6 +1,5 @@
 package io.membership.repository;
 
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,20 +13,28 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
+import io.membership.Addresses;
+import io.membership.cluster.Cluster;
+import io.membership.cluster.LifecycleState;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.spring.ClusterTemplate;
 import io.membership.testing.DocumentExamples;
 import io.membership.testing.Eventually;
+import io.membership.testing.ExpectedError;
 import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -66,12 +73,7 @@ class HttpRecipeTests {
 
 	@Test
 	void aRollingUpdateSendsCallsOnlyToInstancesThatAcceptTraffic(@TempDir Path classes) throws Exception {
-		DocumentExamples.compile(DocumentExamples.all()
-			.stream()
-			.filter((example) -> example.getName().matches(".*/(UrlTag|WorkerClient).java"))
-			.toList(), classes);
-		try (URLClassLoader loader = new URLClassLoader(new URL[] { classes.toUri().toURL() },
-				getClass().getClassLoader())) {
+		try (URLClassLoader loader = DocumentExamples.load(classes, "UrlTag", "WorkerClient")) {
 			Class<?> clientClass = loader.loadClass("WorkerClient");
 			TestApplications recipe = this.applications.withSources(loader.loadClass("UrlTag"), clientClass);
 			ConfigurableApplicationContext caller = recipe.start("caller");
@@ -110,6 +112,60 @@ class HttpRecipeTests {
 			await("the removal of the tag").until(() -> urlOf("new-1", caller) == null);
 			assertThat(Stream.generate(() -> call(client)).limit(20)).containsOnly("new-2 is ready");
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "leaving", "left", "stopped", "name lost", "internal error" })
+	@ExpectedError({ "event loop", "worker" })
+	void theContextClosesWhateverHasHappenedToItsMember(String situation, @TempDir Path classes) throws Exception {
+		try (URLClassLoader loader = DocumentExamples.load(classes, "UrlTag")) {
+			ConfigurableApplicationContext context = this.applications.withWebServer()
+				.withSources(loader.loadClass("UrlTag"))
+				.start("worker");
+			Cluster member = context.getBean(Cluster.class);
+			switch (situation) {
+				case "leaving" -> member.leave();
+				case "left" -> Eventually.result(member.leave(), "the leave");
+				case "stopped" -> context.stop();
+				case "name lost" -> loseName(member);
+				default -> {
+					InternalMemberlist.of(member.memberlist()).runtime().fail(new IllegalStateException("provoked"));
+					await("the failure").until(() -> context.getBean(ApplicationAvailability.class)
+						.getLivenessState() == LivenessState.BROKEN);
+				}
+			}
+			context.close();
+			assertThat(context.isActive()).isFalse();
+		}
+	}
+
+	@Test
+	@ExpectedError("worker")
+	void anInstanceThatRefusesTrafficAfterLosingItsNameReturnsWithoutItsUrl(@TempDir Path classes) throws Exception {
+		try (URLClassLoader loader = DocumentExamples.load(classes, "UrlTag")) {
+			ConfigurableApplicationContext context = this.applications.withWebServer()
+				.withSources(loader.loadClass("UrlTag"))
+				.start("worker", "membership.tags.version=2");
+			ConfigurableApplicationContext winner = loseName(context.getBean(Cluster.class));
+			AvailabilityChangeEvent.publish(context, ReadinessState.REFUSING_TRAFFIC);
+			winner.close();
+			ConfigurableApplicationContext seed = this.applications.get("seed");
+			await("its return")
+				.until(() -> !seed.getBean(ClusterTemplate.class).members(Map.of("version", "2")).isEmpty());
+			assertThat(urlOf("worker", seed)).isNull();
+		}
+	}
+
+	/** Joins a cluster that has a member of the same name, and returns that one. */
+	private ConfigurableApplicationContext loseName(Cluster member) {
+		ConfigurableApplicationContext seed = this.applications.startAlone("seed");
+		ConfigurableApplicationContext winner = this.applications.startAlone(member.name(),
+				TestApplications.joining(seed));
+		ClusterTemplate view = seed.getBean(ClusterTemplate.class);
+		await("the winner").until(() -> view.member(member.name()).isPresent());
+		member.join(List.of(Addresses.format(view.self().address())), false);
+		await("the vote").until(() -> member.state() == LifecycleState.NAME_LOST);
+		return winner;
 	}
 
 	private void stop(String name, ConfigurableApplicationContext caller) {

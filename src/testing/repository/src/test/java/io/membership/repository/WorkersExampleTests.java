@@ -1,6 +1,5 @@
 package io.membership.repository;
 
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,12 +41,7 @@ class WorkersExampleTests {
 	@Tag("ci")
 	@Test
 	void theListFollowsTagsShutdownsCrashesAndRestarts(@TempDir Path classes) throws Exception {
-		DocumentExamples.compile(DocumentExamples.all()
-			.stream()
-			.filter((example) -> example.getName().endsWith("/Workers.java"))
-			.toList(), classes);
-		try (URLClassLoader loader = new URLClassLoader(new URL[] { classes.toUri().toURL() },
-				getClass().getClassLoader())) {
+		try (URLClassLoader loader = DocumentExamples.load(classes, "Workers")) {
 			Class<?> example = loader.loadClass("Workers");
 			Cluster observer = start("observer", "web", "", example);
 			Object workers = this.members.get(0).getBean(example);

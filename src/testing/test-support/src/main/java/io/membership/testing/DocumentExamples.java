@@ -3,6 +3,8 @@ package io.membership.testing;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -68,6 +70,20 @@ public final class DocumentExamples {
 		if (!ToolProvider.getSystemJavaCompiler().getTask(errors, null, null, options, null, examples).call()) {
 			throw new AssertionError(errors.toString());
 		}
+	}
+
+	/**
+	 * Compiles the named examples.
+	 * @param output the directory for the class files
+	 * @param names the names of their classes
+	 * @return their class loader, which the caller closes
+	 * @throws IOException if a document cannot be read
+	 */
+	public static URLClassLoader load(Path output, String... names) throws IOException {
+		compile(all().stream()
+			.filter((example) -> Stream.of(names).anyMatch((name) -> example.getName().endsWith("/" + name + ".java")))
+			.toList(), output);
+		return new URLClassLoader(new URL[] { output.toUri().toURL() }, DocumentExamples.class.getClassLoader());
 	}
 
 	private static List<Path> findDocuments() throws IOException {
