@@ -133,7 +133,7 @@ final class SslBundleEngines implements TlsEngines {
 				&& bundle.getManagers().getTrustManagers()[0] instanceof X509ExtendedTrustManager trust) {
 			try {
 				context.init(bundle.getManagers().getKeyManagers(),
-						new TrustManager[] { new PolicyLimitingTrustManager(trust) }, null);
+						new TrustManager[] { new SignatureCheckingTrustManager(trust) }, null);
 			}
 			catch (KeyManagementException ex) {
 				throw new IllegalStateException("Cannot use the stores of membership.ssl.bundle", ex);
