@@ -2,13 +2,18 @@ package io.membership.gossip.internal.node;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
+import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.wire.Message;
 
 /**
@@ -18,9 +23,16 @@ import io.membership.internal.wire.Message;
  */
 public final class ExtensionHost {
 
+	/** Estimated memory of an outbound stream, without its message. */
+	private static final int STREAM_OVERHEAD_BYTES = 8192;
+
+	private final Map<InetSocketAddress, Integer> streamsByRecipient = new HashMap<>();
+
 	private final GossipParts parts;
 
 	private final LoopCalls loopCalls;
+
+	private long unsentBytes;
 
 	ExtensionHost(GossipParts parts, LoopCalls loopCalls) {
 		this.parts = parts;
@@ -80,10 +92,35 @@ public final class ExtensionHost {
 		}
 	}
 
-	/** Sends a message on a stream, and calls one of the callbacks. */
+	/**
+	 * Sends a message on a stream, and calls one of the callbacks. Beyond the memory
+	 * budget for streams, it sends only one at a time to each member and fails the
+	 * others, because an outsider can replay a request that has a large response.
+	 */
 	public void sendOnStream(InetSocketAddress to, Message.Extension message, Runnable sent,
 			Consumer<IOException> failed) {
-		this.parts.streams.send(to, message, nodeContext().config().transport().tcpTimeout(), sent, failed);
+		NodeContext context = nodeContext();
+		if (this.streamsByRecipient.containsKey(to)
+				&& this.unsentBytes > context.memory().share(MemoryBudget.Use.STREAMS).limit()) {
+			context.refusals().recordDrop(TransportDrop.BYTE_BUDGET, Addresses.format(to));
+			context.runtime().execute(() -> failed.accept(new IOException("too many messages are waiting to be sent")));
+			return;
+		}
+		int size = message.body().length + STREAM_OVERHEAD_BYTES;
+		this.unsentBytes += size;
+		this.streamsByRecipient.merge(to, 1, Integer::sum);
+		this.parts.streams.send(to, message, context.config().transport().tcpTimeout(), () -> {
+			onStreamEnded(to, size);
+			sent.run();
+		}, (cause) -> {
+			onStreamEnded(to, size);
+			failed.accept(cause);
+		});
+	}
+
+	private void onStreamEnded(InetSocketAddress to, int size) {
+		this.unsentBytes -= size;
+		this.streamsByRecipient.computeIfPresent(to, (address, count) -> (count == 1) ? null : count - 1);
 	}
 
 	/** Asks a peer for its capabilities, if a Go member may have stripped them. */

@@ -21,9 +21,11 @@ import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.WireException;
@@ -442,6 +444,27 @@ class StateChannelTests {
 
 	private void assertAllHave(String word) {
 		this.nodes.forEach((node) -> assertThat(node.words).as(node.cluster.name()).contains(word));
+	}
+
+	@Test
+	void theResponsesToAReplayedRequestAreLimitedWhileTheyWaitToBeSent() {
+		this.settings = (config) -> config
+			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20)));
+		form(2);
+		Node target = this.nodes.get(0);
+		MemberlistMetrics metrics = InternalMemberlist.of(target.cluster.memberlist()).metrics();
+		byte[] recorded = ChannelMessage.encode(new ChannelMessage.Request(target.channel.name(), "n1", 7));
+		for (int round = 0; round < 2; round++) {
+			long before = metrics.drops(TransportDrop.BYTE_BUDGET);
+			this.world.partition(this.nodes.get(1).member);
+			for (int i = 0; i < 120; i++) {
+				forge(target.member, recorded);
+			}
+			// A fifth of the budget holds about 100 streams.
+			assertThat(metrics.drops(TransportDrop.BYTE_BUDGET) - before).isBetween(15L, 25L);
+			this.world.heal();
+			run(30);
+		}
 	}
 
 	@Test
