@@ -112,8 +112,9 @@ public interface ClusterTemplate {
 	void updateTags(Map<String, String> tags);
 
 	/**
-	 * Removes tags of this member. Does nothing if the member has left the cluster or
-	 * stopped, so it is safe to call during shutdown.
+	 * Removes tags of this member, and waits up to 200 milliseconds for its listeners to
+	 * receive the update. Does nothing if the member has left the cluster or stopped, so
+	 * it is safe to call during shutdown.
 	 * @param names the names of the tags
 	 */
 	void removeTags(String... names);

@@ -125,8 +125,7 @@ final class SslBundleEngines implements TlsEngines {
 	private static SSLContext createSslContext(SslBundle bundle) {
 		SSLContext context = bundle.createSslContext();
 		// Leave the context of any other bundle as it is, because it may be shared, or
-		// have
-		// stricter trust managers than the bundle reveals.
+		// have stricter trust managers than the bundle reveals.
 		boolean standard = bundle instanceof PropertiesSslBundle
 				|| bundle.getClass() == SslBundle.of(SslStoreBundle.NONE).getClass();
 		if (standard && hasDefaultManagers(bundle)

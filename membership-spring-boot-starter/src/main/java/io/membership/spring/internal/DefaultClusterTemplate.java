@@ -13,6 +13,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ import io.membership.cluster.QueryResult;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Membership;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.QueryException;
 import io.membership.spring.QueryHandlerException;
@@ -41,6 +44,8 @@ import org.springframework.util.Assert;
 
 /** Implements the template on the local member. */
 public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrastructureBean {
+
+	private static final Duration EVENT_HAND_OFF_TIMEOUT = Duration.ofMillis(200);
 
 	private final LocalNode node;
 
@@ -83,7 +88,12 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 	@Override
 	public void removeTags(String... names) {
 		try {
-			await(requireRunningCluster().updateTags(Map.of(), List.of(names)));
+			InternalCluster cluster = requireRunningCluster();
+			boolean changes = Stream.of(names).anyMatch(cluster.tags()::containsKey);
+			await(cluster.updateTags(Map.of(), List.of(names)));
+			if (changes) {
+				awaitEventHandOff();
+			}
 		}
 		catch (IllegalStateException ex) {
 			// Spring Boot calls readiness listeners as a context closes, and an exception
@@ -92,6 +102,18 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 			if (!isLeavingOrStopped()) {
 				throw ex;
 			}
+		}
+	}
+
+	/**
+	 * Lets the listeners take the update, which a context that closes next would discard
+	 * with a warning. The wait is limited, because the caller can be a listener itself.
+	 */
+	private void awaitEventHandOff() {
+		MailboxMetrics listeners = this.node.memberlist().metrics().listenerMetrics();
+		long deadline = System.nanoTime() + EVENT_HAND_OFF_TIMEOUT.toNanos();
+		while (listeners.depth() > 0 && System.nanoTime() - deadline < 0) {
+			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
 		}
 	}
 

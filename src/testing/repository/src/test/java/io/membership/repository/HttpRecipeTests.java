@@ -2,12 +2,14 @@ package io.membership.repository;
 
 import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -153,6 +155,24 @@ class HttpRecipeTests {
 			await("its return")
 				.until(() -> !seed.getBean(ClusterTemplate.class).members(Map.of("version", "2")).isEmpty());
 			assertThat(urlOf("worker", seed)).isNull();
+		}
+	}
+
+	@Test
+	void removingATagWaitsOnlyBrieflyForAListenerThatIsBusy() {
+		ConfigurableApplicationContext context = this.applications.start("worker", "membership.tags.url=old");
+		ClusterTemplate template = context.getBean(ClusterTemplate.class);
+		CountDownLatch released = new CountDownLatch(1);
+		context.getBean(Cluster.class).subscribe((event) -> Eventually.blockUntil(released, "the end of the test"));
+		try {
+			template.updateTags(Map.of("url", "new"));
+			long start = System.nanoTime();
+			template.removeTags("url");
+			assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofMillis(200));
+			assertThat(urlOf("worker", context)).isNull();
+		}
+		finally {
+			released.countDown();
 		}
 	}
 
