@@ -113,8 +113,8 @@ public interface ClusterTemplate {
 
 	/**
 	 * Removes tags of this member, and waits up to 200 milliseconds for its listeners to
-	 * receive the update. Does nothing if the member has left the cluster or stopped, so
-	 * it is safe to call during shutdown.
+	 * receive all pending events. Does nothing if the member has left the cluster or
+	 * stopped, so it is safe to call during shutdown.
 	 * @param names the names of the tags
 	 */
 	void removeTags(String... names);

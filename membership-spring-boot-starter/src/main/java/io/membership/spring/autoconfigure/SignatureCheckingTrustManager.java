@@ -32,7 +32,7 @@ final class SignatureCheckingTrustManager extends X509ExtendedTrustManager {
 	private X509Certificate[] signedCertificates(X509Certificate[] chain) throws CertificateException {
 		Queue<X509Certificate> issuers = new ArrayDeque<>(List.of(getAcceptedIssuers()));
 		X509Certificate peer = chain[0];
-		if (issuers.stream().anyMatch((trusted) -> hasSameSubjectAndKey(trusted, peer))) {
+		if (issuers.contains(peer)) {
 			return new X509Certificate[] { peer };
 		}
 		Set<X509Certificate> signed = new HashSet<>();
@@ -49,11 +49,6 @@ final class SignatureCheckingTrustManager extends X509ExtendedTrustManager {
 					"PKIX path building failed: the certificate is not signed by a trusted authority");
 		}
 		return Stream.of(chain).filter(signed::contains).distinct().toArray(X509Certificate[]::new);
-	}
-
-	private static boolean hasSameSubjectAndKey(X509Certificate first, X509Certificate second) {
-		return first.getPublicKey().equals(second.getPublicKey())
-				&& first.getSubjectX500Principal().equals(second.getSubjectX500Principal());
 	}
 
 	private static boolean isSignedBy(X509Certificate certificate, X509Certificate issuer) {

@@ -76,7 +76,8 @@ public final class RefusalAdvice {
 			entry(TransportDrop.CONNECTION_STALLED,
 					new Advice("stopped receiving on an open connection, which was replaced",
 							"Unless that member was paused or has failed, check for firewalls that drop connections.")),
-			entry(TransportDrop.BYTE_BUDGET, new Advice("sends more than this member has memory for",
+			entry(TransportDrop.BYTE_BUDGET, new Advice(
+					"sends more than this member has memory for, or does not read what this member sends",
 					"Raise membership.limits.memory and TransportConfig.inboundByteBudget if it is a member. Otherwise, restrict access to the gossip port.")));
 
 	private RefusalAdvice() {

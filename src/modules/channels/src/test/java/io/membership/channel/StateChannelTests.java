@@ -447,6 +447,7 @@ class StateChannelTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void theResponsesToAReplayedRequestAreLimitedWhileTheyWaitToBeSent() {
 		this.settings = (config) -> config
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20)));
@@ -456,13 +457,13 @@ class StateChannelTests {
 		byte[] recorded = ChannelMessage.encode(new ChannelMessage.Request(target.channel.name(), "n1", 7));
 		for (int round = 0; round < 2; round++) {
 			long before = metrics.drops(TransportDrop.BYTE_BUDGET);
-			this.world.partition(this.nodes.get(1).member);
+			this.nodes.get(1).member.faults().pause();
 			for (int i = 0; i < 120; i++) {
 				forge(target.member, recorded);
 			}
 			// A fifth of the budget holds about 100 streams.
 			assertThat(metrics.drops(TransportDrop.BYTE_BUDGET) - before).isBetween(15L, 25L);
-			this.world.heal();
+			this.nodes.get(1).member.faults().resume();
 			run(30);
 		}
 	}

@@ -121,6 +121,10 @@ class HttpRecipeTests {
 	@ExpectedError({ "event loop", "worker" })
 	void theContextClosesWhateverHasHappenedToItsMember(String situation, @TempDir Path classes) throws Exception {
 		try (URLClassLoader loader = DocumentExamples.load(classes, "UrlTag")) {
+			if (situation.equals("leaving")) {
+				// A lone member would leave immediately.
+				this.applications.start("peer");
+			}
 			ConfigurableApplicationContext context = this.applications.withWebServer()
 				.withSources(loader.loadClass("UrlTag"))
 				.start("worker");
