@@ -164,12 +164,14 @@ final class InboundRequests {
 			try {
 				byte[] frame = this.codec.encodeReply(message);
 				this.context.runtime().execute(() -> {
+					this.memory.adjustUsed(-size);
 					this.context.metrics().addBytes(Direction.OUT, frame.length);
 					reply.send(frame);
 				});
 			}
-			finally {
-				this.context.runtime().execute(() -> this.memory.adjustUsed(-size));
+			catch (RuntimeException | Error ex) {
+				this.memory.adjustUsed(-size);
+				throw ex;
 			}
 		});
 	}
