@@ -263,10 +263,12 @@ public interface ClusterTemplate {
 	 * A query to all members, including this one. Immutable, so it can be kept and sent
 	 * repeatedly.
 	 * <p>
-	 * The query ends as soon as all members have replied, or at the timeout. Delivery is
-	 * best effort, so check which members are missing. A member whose handler fails, or
-	 * whose answer cannot be converted, is logged and omitted. A query has up to 1 KB,
-	 * and an answer up to 1 MiB.
+	 * The query waits for every {@linkplain ClusterMember#isPresent() present} member
+	 * that it selects, including one that is shutting down. It ends as soon as each has
+	 * replied, failed or left, or at the timeout. Delivery is best effort, so check which
+	 * members are missing. A member whose handler fails, or whose answer cannot be
+	 * converted, is logged and omitted. A query has up to 1 KB, and an answer up to 1
+	 * MiB.
 	 */
 	interface QuerySpec {
 

@@ -10,6 +10,9 @@ import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.GossipHooks;
+import io.membership.cluster.PendingQuery;
+import io.membership.cluster.QueryListener;
+import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.coordinate.Coordinate;
@@ -58,6 +61,17 @@ public interface InternalCluster extends Cluster, InternalMembership {
 	 * @return resumes and ends the subscription
 	 */
 	Subscription subscribeSlowListener(SerfListener listener, Predicate<SerfEvent> wanted);
+
+	/**
+	 * Broadcasts a query that ends as soon as each of the given members has replied or is
+	 * gone. As for a query to one member, one that has left counts as gone after
+	 * {@code LeaveConfig.propagateDelay}.
+	 * @param request the query
+	 * @param listener receives the replies of all members, awaited or not
+	 * @param awaitedMembers their names; {@code null} to run until the timeout
+	 * @return as {@link #query(QueryRequest, QueryListener)} does
+	 */
+	PendingQuery query(QueryRequest request, QueryListener listener, @Nullable Set<String> awaitedMembers);
 
 	ClusterMetrics metrics();
 

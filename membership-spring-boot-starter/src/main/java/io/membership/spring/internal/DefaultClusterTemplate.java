@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
@@ -201,13 +203,16 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 			BiConsumer<String, T> answers) {
 		Map<String, String> expressions = new TreeMap<>(tags);
 		expressions.replaceAll((tag, value) -> "^" + value.replaceAll("\\p{Punct}", "\\\\$0") + "$");
-		AnswerCollector collector = new AnswerCollector(request.name(), members(tags),
+		AnswerCollector collector = new AnswerCollector(request.name(),
 				(answer) -> Optional.<T>ofNullable(decodeAnswer(answer.payload(), type))
 					.ifPresent((value) -> answers.accept(answer.from(), value)));
-		PendingQuery pending = sendObservedQuery(request.toTags(expressions),
-				(traced) -> requireRunningCluster().query(traced, collector));
-		collector.cancelWhenAllReplied(pending);
-		return pending;
+		// A draining member is not in members(), but it still answers.
+		Set<String> awaitedMembers = allMembers().stream()
+			.filter((member) -> member.isPresent() && member.tags().entrySet().containsAll(tags.entrySet()))
+			.map(ClusterMember::name)
+			.collect(Collectors.toSet());
+		return sendObservedQuery(request.toTags(expressions),
+				(traced) -> requireRunningCluster().query(traced, collector, awaitedMembers));
 	}
 
 	private PendingQuery sendObservedQuery(QueryRequest request, Function<QueryRequest, PendingQuery> sender) {

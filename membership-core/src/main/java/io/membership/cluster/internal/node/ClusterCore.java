@@ -199,7 +199,10 @@ final class ClusterCore implements ProtocolLayer {
 	private void onMemberEvent(MemberlistEvent event) {
 		Member member = event.member();
 		switch (event.type()) {
-			case JOINED -> requireParts().members.onJoined(member);
+			case JOINED -> {
+				requireParts().pendingQueries.onMemberJoined(member.name());
+				requireParts().members.onJoined(member);
+			}
 			case UPDATED -> requireParts().members.onUpdated(member);
 			case LEFT, FAILED -> {
 				requireParts().members.onLeftOrFailed(member);

@@ -79,6 +79,8 @@ final class ClusterParts {
 
 	final QuerySender querySender;
 
+	final PendingQueries pendingQueries;
+
 	final NameConflicts nameConflicts;
 
 	final Shutdown shutdown;
@@ -137,14 +139,15 @@ final class ClusterParts {
 		this.outgoingEvents = new OutgoingEvents(context, this.userEvents, this.members,
 				persistent.subscribers()::isBacklogged, gossip.eventBacklog());
 
-		PendingQueries pending = new PendingQueries(context.name());
+		this.pendingQueries = new PendingQueries(context.name());
 		QueryStreams streams = new QueryStreams(context, memberlist);
-		Replies replies = new Replies(context, memberlist, this.members, pending, streams, calls, this::receiveMessage);
+		Replies replies = new Replies(context, memberlist, this.members, this.pendingQueries, streams, calls,
+				this::receiveMessage);
 		this.queryReceiver = new QueryReceiver(context, this.clocks.query(), persistent.tags(), this.broadcasts,
 				replies, eventDispatcher);
-		this.querySender = new QuerySender(context, this.clocks, memberlist, this.members, this.broadcasts, pending,
-				this.queryReceiver, calls, streams, gossip::getOrRequestRunId);
-		this.shutdown = new Shutdown(context, pending, this.outgoingEvents, coalescing, this.snapshot);
+		this.querySender = new QuerySender(context, this.clocks, memberlist, this.members, this.broadcasts,
+				this.pendingQueries, this.queryReceiver, calls, streams, gossip::getOrRequestRunId);
+		this.shutdown = new Shutdown(context, this.pendingQueries, this.outgoingEvents, coalescing, this.snapshot);
 		NameLossHandler nameLossHandler = new NameLossHandler(context, lifecycle, gossip, this.members,
 				this::rejoinCluster);
 		this.nameConflicts = new NameConflicts(context, lifecycle, memberlist, this.members, this.querySender,
@@ -164,7 +167,7 @@ final class ClusterParts {
 					context.runtime().blockingExecutor())
 			.registerHandlers(
 					(operation, handler) -> this.queryReceiver.registerInternalHandler(operation, handler::accept));
-		this.inbox = new Inbox(context, this.intents, this.userEvents, pending, this.queryReceiver, replies,
+		this.inbox = new Inbox(context, this.intents, this.userEvents, this.pendingQueries, this.queryReceiver, replies,
 				gossip.pauseDetector());
 
 		this.stateExchange = new StateExchange(context.dropCounter(), this.clocks, this.members, rules, this.userEvents,

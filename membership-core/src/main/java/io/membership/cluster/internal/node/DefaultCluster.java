@@ -207,8 +207,13 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public PendingQuery query(QueryRequest request, QueryListener listener) {
+		return query(request, listener, null);
+	}
+
+	@Override
+	public PendingQuery query(QueryRequest request, QueryListener listener, @Nullable Set<String> awaitedMembers) {
 		try {
-			return requireRunningParts().querySender.sendQuery(request, listener);
+			return requireRunningParts().querySender.sendQuery(request, listener, awaitedMembers);
 		}
 		catch (IllegalStateException ex) {
 			return new RefusedQuery(ex);

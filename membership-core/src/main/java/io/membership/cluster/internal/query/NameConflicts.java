@@ -120,7 +120,7 @@ public final class NameConflicts {
 		QueryRequest request = QueryRequest.of(DefaultQueryRequest.INTERNAL_PREFIX + QUERY_NAME,
 				this.context.name().getBytes(StandardCharsets.UTF_8));
 		this.querySender.sendQuery(request, new QueryListener() {
-		}).result().whenComplete((result, failure) -> this.context.runtime().execute(() -> {
+		}, null).result().whenComplete((result, failure) -> this.context.runtime().execute(() -> {
 			this.resolutionInProgress = false;
 			if (failure == null && this.lifecycle.isAlive()) {
 				keepOrYieldName(other, result.answers());

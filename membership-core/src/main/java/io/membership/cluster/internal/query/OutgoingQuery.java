@@ -2,6 +2,7 @@ package io.membership.cluster.internal.query;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,6 +73,12 @@ final class OutgoingQuery implements PendingQuery {
 	/** Reasons of the members that cannot answer, by name. */
 	private final Map<String, String> refusals = new LinkedHashMap<>();
 
+	/**
+	 * The members whose replies end a broadcast query; {@code null} if it runs until its
+	 * timeout, or is direct.
+	 */
+	private final @Nullable Set<String> awaitedMembers;
+
 	private boolean closed;
 
 	private final List<Runnable> closeActions = new ArrayList<>(2);
@@ -87,9 +94,10 @@ final class OutgoingQuery implements PendingQuery {
 	/** The memory that large answers take until the query ends. */
 	private long reservedBytes;
 
-	OutgoingQuery(QueryRequest request, QueryListener listener, LoopCalls loopCalls, ClusterContext context,
-			Consumer<OutgoingQuery> onCancel) {
+	OutgoingQuery(QueryRequest request, QueryListener listener, @Nullable Set<String> awaitedMembers,
+			LoopCalls loopCalls, ClusterContext context, Consumer<OutgoingQuery> onCancel) {
 		this.request = request;
+		this.awaitedMembers = (awaitedMembers != null) ? new HashSet<>(awaitedMembers) : null;
 		this.listener = listener;
 		this.executor = context.runtime().blockingExecutor();
 		this.mailbox = new Mailbox<>(listener.getClass().getName(), Runnable::run, this.executor, UNBOUNDED_MAILBOX,
@@ -143,8 +151,10 @@ final class OutgoingQuery implements PendingQuery {
 			if (addIfNewWithinLimit(this.acks, from)) {
 				this.mailbox.put(() -> this.listener.acknowledged(from));
 			}
+			return;
 		}
-		else if (response.isRefusal()) {
+		stopWaitingFor(from);
+		if (response.isRefusal()) {
 			recordRefusal(from, new String(WireBytes.orEmpty(response.payload()), StandardCharsets.UTF_8));
 		}
 		else {
@@ -152,11 +162,25 @@ final class OutgoingQuery implements PendingQuery {
 		}
 	}
 
+	/** Returns a copy of the members whose replies will end this broadcast query. */
+	List<String> awaitedMembers() {
+		return (this.awaitedMembers != null) ? List.copyOf(this.awaitedMembers) : List.of();
+	}
+
+	void stopWaitingFor(String member) {
+		if (this.awaitedMembers != null) {
+			this.awaitedMembers.remove(member);
+		}
+	}
+
 	/**
-	 * Returns whether this is a direct query that has its reply, and its ack if it asked
-	 * for one.
+	 * Returns whether no awaited member remains, or this is a direct query that has its
+	 * reply, and its ack if it asked for one.
 	 */
 	boolean isComplete() {
+		if (this.awaitedMembers != null) {
+			return this.awaitedMembers.isEmpty();
+		}
 		boolean replied = !this.answers.isEmpty() || !this.refusals.isEmpty();
 		return this.request.isDirect() && replied && !(this.request.ack() && this.acks.isEmpty());
 	}

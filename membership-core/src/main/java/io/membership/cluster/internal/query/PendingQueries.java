@@ -51,6 +51,14 @@ public final class PendingQueries {
 		List.copyOf(this.queriesById.values()).forEach(this::close);
 	}
 
+	/**
+	 * Stops waiting for a member that has joined again, because its new run may never
+	 * receive the earlier queries.
+	 */
+	public void onMemberJoined(String name) {
+		this.queriesById.values().forEach((query) -> query.stopWaitingFor(name));
+	}
+
 	/** Returns whether this member sent the query and still accepts answers to it. */
 	boolean contains(SerfMessage.Query query) {
 		OutgoingQuery own = this.queriesById.get(query.id());

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -113,8 +114,12 @@ public final class QuerySender {
 			.multipliedBy(scale);
 	}
 
-	/** Sends a query. An invalid one has failed when this method returns. Any thread. */
-	public PendingQuery sendQuery(QueryRequest request, QueryListener listener) {
+	/**
+	 * Sends a query. An invalid one has failed when this method returns. Any thread.
+	 * @param awaitedMembers the members whose replies or departures end a broadcast
+	 * query; {@code null} to let it run until its timeout
+	 */
+	public PendingQuery sendQuery(QueryRequest request, QueryListener listener, @Nullable Set<String> awaitedMembers) {
 		if (this.openCallsByRecipient.getOrDefault(request.nodes(), 0) >= MAX_OPEN_CALLS_PER_MEMBER) {
 			return new RefusedQuery(new RejectedExecutionException(MAX_OPEN_CALLS_PER_MEMBER
 					+ " calls to that member are waiting for an answer. Wait for them before you make more"));
@@ -137,7 +142,7 @@ public final class QuerySender {
 			List<byte[]> filters = QueryFilters.encode(request);
 			long flags = flagsFor(request)
 					| (needsStreamOrThrowIfTooLarge(request, filters, timeout) ? SerfMessage.Query.FLAG_ON_STREAM : 0);
-			OutgoingQuery query = new OutgoingQuery(request, listener, this.loopCalls, this.context,
+			OutgoingQuery query = new OutgoingQuery(request, listener, awaitedMembers, this.loopCalls, this.context,
 					(cancelled) -> this.context.runtime().execute(() -> this.pendingQueries.close(cancelled)));
 			if (request.isDirect()) {
 				this.openCallsByRecipient.merge(request.nodes(), 1, Integer::sum);
@@ -237,6 +242,7 @@ public final class QuerySender {
 		if (!query.request().isDirect()) {
 			this.broadcasts.queries().originate(encoded, null, () -> this.pendingQueries.get(id) == null);
 			this.receiver.processIfNew(message, 0);
+			closeWhenAwaitedMembersAreGone(id);
 		}
 		else if (query.request().nodes().contains(this.context.name())) {
 			this.receiver.processIfNew(message, 0);
@@ -246,8 +252,27 @@ public final class QuerySender {
 		}
 	}
 
+	/**
+	 * Stops waiting for the members that are gone, and ends the query if none remains.
+	 * Repeats until the query ends.
+	 */
+	private void closeWhenAwaitedMembersAreGone(long id) {
+		OutgoingQuery query = this.pendingQueries.get(id);
+		if (query == null) {
+			return;
+		}
+		query.awaitedMembers().stream().filter((name) -> findRecipient(name) == null).forEach(query::stopWaitingFor);
+		if (query.isComplete()) {
+			this.pendingQueries.close(query);
+		}
+		else if (!query.awaitedMembers().isEmpty()) {
+			this.context.schedule(this.context.config().memberlist().gossip().interval(),
+					() -> closeWhenAwaitedMembersAreGone(id));
+		}
+	}
+
 	private void sendDirect(OutgoingQuery query, SerfMessage.Query message, byte[] encoded) {
-		Member target = findRecipient(query);
+		Member target = findRecipient(query.request().nodes().get(0));
 		if (target == null) {
 			this.pendingQueries.close(query);
 			return;
@@ -292,7 +317,7 @@ public final class QuerySender {
 		long nanos = Math.max(delay.toNanos(), this.pendingQueries.size() * RETRANSMIT_NANOS_PER_QUERY);
 		this.context.runtime().schedule(nanos, () -> {
 			OutgoingQuery query = this.pendingQueries.get(id);
-			Member target = (query != null) ? findRecipient(query) : null;
+			Member target = (query != null) ? findRecipient(query.request().nodes().get(0)) : null;
 			if (target == null) {
 				closeQuery(id);
 				return;
@@ -306,12 +331,11 @@ public final class QuerySender {
 	}
 
 	/**
-	 * Returns the recipient of a direct query, or {@code null} if it is gone. A member
-	 * that has just left is still returned, because it answers while its leave
-	 * propagates.
+	 * Returns a recipient of a query, or {@code null} if it is gone. A member that has
+	 * just left is still returned, because it answers while its leave propagates.
 	 */
-	private @Nullable Member findRecipient(OutgoingQuery query) {
-		MemberEntry entry = this.members.get(query.request().nodes().get(0));
+	private @Nullable Member findRecipient(String name) {
+		MemberEntry entry = this.members.get(name);
 		boolean answers = entry != null && (entry.isPresent() || (entry.hasLeft() && this.context.now()
 				- entry.status().departedAtNanos() < this.context.config().leave().propagateDelay().toNanos()));
 		return (entry != null && answers) ? entry.member() : null;

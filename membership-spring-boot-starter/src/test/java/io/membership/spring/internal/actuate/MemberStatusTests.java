@@ -530,12 +530,11 @@ class MemberStatusTests {
 			.timeout(timeout)
 			.answersAsync(String.class);
 		this.cluster.advance(MOMENT);
-		assertThat(!query.isDone()).as("the query waits for the peer").isEqualTo(row.listing().inMembers);
+		assertThat(!query.isDone()).as("the query waits for the peer").isEqualTo(row.listing().present);
 		assertThat(!ask.isDone()).as("the call waits for the peer").isEqualTo(row.listing().present);
 		received.forEach((each) -> respond(each, this.peer));
 		this.cluster.advance(timeout);
-		assertThat(List.copyOf(query.getNow(null).values()))
-			.isEqualTo(workersAndPeerIf(row.listing().inMembers && row.ask().equals("answer")));
+		assertThat(List.copyOf(query.getNow(null).values())).isEqualTo(workersAndPeerIf(row.ask().equals("answer")));
 		Throwable failure = ask.handle((answer, ex) -> (ex != null) ? ex.getCause() : null).getNow(null);
 		switch (row.ask()) {
 			case "answer" -> assertThat(ask).isCompletedWithValue("peer");
