@@ -1,6 +1,7 @@
 package io.membership.cluster.internal;
 
 import io.membership.cluster.ReceivedQuery;
+import io.membership.internal.runtime.RunningListeners;
 
 /**
  * The operations on a received query that the starter needs to schedule its handler.
@@ -24,5 +25,8 @@ public interface DispatchedQuery extends ReceivedQuery {
 
 	/** Returns the size of the member's memory budget in bytes. */
 	long memoryLimit();
+
+	/** Returns the member's record of running listeners, to which its handler belongs. */
+	RunningListeners runningListeners();
 
 }

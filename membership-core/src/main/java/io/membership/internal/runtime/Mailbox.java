@@ -347,7 +347,7 @@ public final class Mailbox<E> {
 
 	private void deliver(E event) {
 		try {
-			this.receiver.accept(event);
+			this.metrics.running().run(() -> this.receiver.accept(event));
 		}
 		catch (Throwable ex) {
 			this.metrics.recordFailure();

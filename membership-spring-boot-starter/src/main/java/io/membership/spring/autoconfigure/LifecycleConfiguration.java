@@ -11,6 +11,7 @@ import io.membership.spring.internal.lifecycle.MemberLeave;
 import io.membership.spring.internal.lifecycle.MembershipLeaveLifecycle;
 import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 import io.membership.spring.internal.lifecycle.PendingWorkLifecycle;
+import io.membership.spring.internal.lifecycle.RunningListenersLifecycle;
 import io.membership.spring.internal.properties.MembershipProperties;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -53,8 +54,15 @@ class LifecycleConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	PendingWorkLifecycle membershipPendingWorkLifecycle(ConfigurableApplicationContext context) {
-		return new PendingWorkLifecycle(context);
+	PendingWorkLifecycle membershipPendingWorkLifecycle(ConfigurableApplicationContext context,
+			ClusterRuntime runtime) {
+		return new PendingWorkLifecycle(context, runtime.node().runningListeners());
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	RunningListenersLifecycle membershipRunningListenersLifecycle(ClusterRuntime runtime) {
+		return new RunningListenersLifecycle(runtime.node().runningListeners());
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -10,6 +10,7 @@ import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Membership;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.InternalMembership;
+import io.membership.internal.runtime.RunningListeners;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,10 @@ public record LocalNode(InternalMembership membership) {
 	/** Returns Serf's layer; empty with memberlist's protocol. */
 	public Optional<InternalCluster> cluster() {
 		return (this.membership instanceof InternalCluster cluster) ? Optional.of(cluster) : Optional.empty();
+	}
+
+	public RunningListeners runningListeners() {
+		return memberlist().metrics().listenerMetrics().running();
 	}
 
 	public Optional<ClusterMember> member(String name) {

@@ -13,6 +13,7 @@ import io.membership.cluster.internal.TraceParent;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.keys.KeyQuery;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.RunningListeners;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.internal.wire.WireBytes;
@@ -93,6 +94,11 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	@Override
 	public long memoryLimit() {
 		return this.context.memory().limit();
+	}
+
+	@Override
+	public RunningListeners runningListeners() {
+		return this.context.metrics().listeners().running();
 	}
 
 	static int sizeOf(SerfMessage.Query query) {

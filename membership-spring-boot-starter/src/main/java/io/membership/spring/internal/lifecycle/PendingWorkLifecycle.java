@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
+import io.membership.internal.runtime.RunningListeners;
 import io.membership.spring.internal.handler.HandlerMethodDispatcher;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -14,8 +15,9 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
- * Keeps the member in the cluster for the application's remaining tasks, and then until
- * it has answered incoming queries, because a task may call its own member.
+ * Keeps the member in the cluster for the application's running listeners and remaining
+ * tasks, and then until it has answered incoming queries, because a task may call its own
+ * member.
  * <p>
  * Most executors have stopped in an earlier phase. A thread pool that awaits termination
  * runs until it is destroyed, which is after the last phase. The wait for it is brief,
@@ -26,15 +28,18 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
  */
 public final class PendingWorkLifecycle extends MembershipLifecycle {
 
-	private static final Duration MAX_TASK_WAIT = Duration.ofSeconds(2);
+	public static final Duration MAX_TASK_WAIT = Duration.ofSeconds(2);
 
 	private final ConfigurableApplicationContext context;
 
+	private final RunningListeners listeners;
+
 	private volatile boolean running;
 
-	public PendingWorkLifecycle(ConfigurableApplicationContext context) {
+	public PendingWorkLifecycle(ConfigurableApplicationContext context, RunningListeners listeners) {
 		super(LeaveCompletionLifecycle.PHASE + 16);
 		this.context = context;
+		this.listeners = listeners;
 	}
 
 	@Override
@@ -46,6 +51,8 @@ public final class PendingWorkLifecycle extends MembershipLifecycle {
 	protected CompletableFuture<?> stopAsync() {
 		this.running = false;
 		long deadline = System.nanoTime() + MAX_TASK_WAIT.toNanos();
+		// Listeners come first, because they may submit tasks.
+		this.listeners.await(MAX_TASK_WAIT);
 		while (existingSingletons(Executor.class).anyMatch(this::isBusy) && deadline - System.nanoTime() > 0) {
 			LockSupport.parkNanos(Duration.ofMillis(10).toNanos());
 		}

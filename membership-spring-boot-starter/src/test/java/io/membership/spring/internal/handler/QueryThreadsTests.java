@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import io.membership.cluster.internal.DispatchedQuery;
+import io.membership.internal.runtime.RunningListeners;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -128,6 +129,7 @@ class QueryThreadsTests {
 	private static DispatchedQuery query(Duration timeout) {
 		DispatchedQuery query = mock();
 		given(query.remaining()).willReturn(timeout);
+		given(query.runningListeners()).willReturn(new RunningListeners());
 		return query;
 	}
 

@@ -82,7 +82,8 @@ final class Channel implements StateChannel, Topic.Listener {
 		this.metrics = metrics;
 		this.members = members;
 		this.config = config;
-		this.stateCalls = new StateCalls(this.runtime, this::runOnEventLoop, config, state, this.metrics);
+		this.stateCalls = new StateCalls(this.runtime, this::runOnEventLoop, config, state, this.metrics,
+				context.nodeContext().metrics().listenerMetrics().running());
 		this.exchange = new ChannelExchange(this.localName, this.runtime, this, this.stateCalls, context, members);
 		this.onClose = onClose;
 	}

@@ -16,6 +16,7 @@ import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.runtime.RunningListeners;
 import io.membership.internal.wire.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -66,7 +67,7 @@ final class StateCalls {
 	private volatile boolean hasDigest;
 
 	StateCalls(NodeRuntime runtime, Executor eventLoop, StateChannelConfig config, ReplicatedState state,
-			ChannelMetrics metrics) {
+			ChannelMetrics metrics, RunningListeners running) {
 		this.runtime = runtime;
 		this.eventLoop = eventLoop;
 		this.channelName = config.name();
@@ -74,7 +75,7 @@ final class StateCalls {
 		this.metrics = metrics;
 		this.mailbox = config.onEventLoop() ? null
 				: new Mailbox<>("of channel " + config.name(), this::runCall, runtime.blockingExecutor(),
-						Mailbox.Limits.of(MAX_PENDING_CALLS), new CallOverflowPolicy(), new MailboxMetrics(),
+						Mailbox.Limits.of(MAX_PENDING_CALLS), new CallOverflowPolicy(), new MailboxMetrics(running),
 						runtime::nanoTime);
 	}
 

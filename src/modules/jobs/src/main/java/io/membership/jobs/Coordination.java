@@ -48,7 +48,8 @@ public final class Coordination {
 		this.membership = membership;
 		this.config = config;
 		this.subscribers = new Subscribers<>(Mailbox.Limits.of(MAX_PENDING_EVENTS), new LatestState(),
-				new MailboxMetrics(),
+				new MailboxMetrics(
+						InternalMembership.of(membership).memberlist().metrics().listenerMetrics().running()),
 				(work) -> InternalMembership.of(membership).runtime().blockingExecutor().execute(work),
 				() -> InternalMembership.of(membership).runtime().nanoTime());
 		this.owners = new Owners(membership, this.quorum, this.jobRegistry, this::membersWithoutQuorum,

@@ -60,8 +60,9 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	CatalogHeartbeat membershipCatalogHeartbeat(ApplicationEventPublisher events) {
-		return new CatalogHeartbeat(events);
+	@ConditionalOnBean(ClusterRuntime.class)
+	CatalogHeartbeat membershipCatalogHeartbeat(ApplicationEventPublisher events, ClusterRuntime runtime) {
+		return new CatalogHeartbeat(events, runtime.node());
 	}
 
 	@Bean

@@ -232,7 +232,8 @@ class EventHandlersTests {
 		assertThat(this.log.messagesAt(Level.DEBUG)).filteredOn((line) -> line.startsWith("Running")).hasSize(1);
 		assertThat(this.log.messagesAt(Level.WARN))
 			.map((line) -> line.replace(program("record-pid spawn 1 hang"), "script"))
-			.containsExactly("Stopping the event handler script",
+			.containsExactly(
+					"Stopping the event handler script, which is still running. Run long work in the background",
 					"Event handler skipped at shutdown: script: user:late");
 	}
 

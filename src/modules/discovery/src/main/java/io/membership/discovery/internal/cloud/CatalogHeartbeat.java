@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.membership.discovery.ServiceEvent;
 import io.membership.internal.runtime.DaemonThreads;
+import io.membership.spring.internal.LocalNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,8 +44,13 @@ public final class CatalogHeartbeat
 	/** Whether a batch is being collected or published, or the pause is not over. */
 	private boolean publishScheduled;
 
-	public CatalogHeartbeat(ApplicationEventPublisher eventPublisher) {
-		this(eventPublisher, startTimer());
+	/** Publishes only while the member runs, so that a shutdown awaits each listener. */
+	public CatalogHeartbeat(ApplicationEventPublisher eventPublisher, LocalNode node) {
+		this((event) -> node.runningListeners().run(() -> {
+			if (node.memberlist().isRunning()) {
+				eventPublisher.publishEvent(event);
+			}
+		}), startTimer());
 	}
 
 	CatalogHeartbeat(ApplicationEventPublisher eventPublisher, ScheduledExecutorService timer) {

@@ -1,0 +1,54 @@
+package io.membership.spring.internal.lifecycle;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.internal.runtime.RunningListeners;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Waits for the listeners and handlers that are running when the member has stopped, and
+ * warns if any does not finish. {@link PendingWorkLifecycle} has waited for the earlier
+ * ones, but remote events, for example, are delivered until the member stops.
+ */
+public final class RunningListenersLifecycle extends MembershipLifecycle {
+
+	private static final Logger logger = LoggerFactory.getLogger(RunningListenersLifecycle.class);
+
+	private final RunningListeners listeners;
+
+	private volatile boolean running;
+
+	public RunningListenersLifecycle(RunningListeners listeners) {
+		super(MembershipTransportLifecycle.PHASE - 1);
+		this.listeners = listeners;
+	}
+
+	@Override
+	public void start() {
+		this.running = true;
+	}
+
+	@Override
+	protected CompletableFuture<?> stopAsync() {
+		this.running = false;
+		List<Thread> unfinished = this.listeners.await(PendingWorkLifecycle.MAX_TASK_WAIT);
+		if (!unfinished.isEmpty()) {
+			Throwable stack = new Throwable("The current stack of " + unfinished.get(0).getName());
+			stack.setStackTrace(unfinished.get(0).getStackTrace());
+			logger.warn(
+					"The shutdown continues although listeners or handlers of cluster events are still running "
+							+ "({} in all), so they may be cut off. Move work that can take more than {} seconds to an "
+							+ "@Async method",
+					unfinished.size(), PendingWorkLifecycle.MAX_TASK_WAIT.toSeconds(), stack);
+		}
+		return CompletableFuture.completedFuture(null);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+}
