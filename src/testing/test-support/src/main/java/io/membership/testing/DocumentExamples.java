@@ -30,7 +30,7 @@ public final class DocumentExamples {
 	private static final Pattern CLASS_DECLARATION = Pattern.compile("(?m)^(?:public )?class (\\w+)");
 
 	private static final Pattern OPTIONAL_MODULE_IMPORT = Pattern
-		.compile("import io\\.membership\\.(agent|bus|channel|catalog|console|discovery|jobs)\\.");
+		.compile("import io\\.membership\\.(agent|bus|channel|catalog|console|discovery|jobs|test)\\.");
 
 	private DocumentExamples() {
 	}
