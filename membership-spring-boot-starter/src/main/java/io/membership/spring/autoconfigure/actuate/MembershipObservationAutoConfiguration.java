@@ -34,10 +34,10 @@ public final class MembershipObservationAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(Cluster.class)
-	MessageObserver membershipMessageObserver(ObservationRegistry registry,
+	MessageObserver membershipMessageObserver(ObjectProvider<ObservationRegistry> registry,
 			ObjectProvider<MessageSendObservationConvention> send,
 			ObjectProvider<MessageProcessObservationConvention> process, MembershipProperties properties) {
-		return new MicrometerMessageObserver(registry, send.getIfAvailable(), process.getIfAvailable(),
+		return new MicrometerMessageObserver(registry::getObject, send.getIfAvailable(), process.getIfAvailable(),
 				ClusterNameTag.value(properties));
 	}
 

@@ -21,15 +21,18 @@ import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Reports messages to an {@link ObservationRegistry}. */
-public final class MicrometerMessageObserver implements MessageObserver, AopInfrastructureBean {
+public final class MicrometerMessageObserver
+		implements MessageObserver, SmartInitializingSingleton, AopInfrastructureBean {
 
 	private static final MessageSendObservationConvention DEFAULT_SEND_CONVENTION = new DefaultMessageSendObservationConvention();
 
 	private static final MessageProcessObservationConvention DEFAULT_PROCESS_CONVENTION = new DefaultMessageProcessObservationConvention();
 
-	private final ObservationRegistry registry;
+	private final SingletonSupplier<ObservationRegistry> registry;
 
 	private final @Nullable MessageSendObservationConvention sendConvention;
 
@@ -41,13 +44,23 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 	 * A {@code null} convention selects the default, and a {@code null} cluster tag omits
 	 * the key {@code membership.cluster}.
 	 */
-	public MicrometerMessageObserver(ObservationRegistry registry,
+	public MicrometerMessageObserver(Supplier<ObservationRegistry> registry,
 			@Nullable MessageSendObservationConvention sendConvention,
 			@Nullable MessageProcessObservationConvention processConvention, @Nullable String clusterTag) {
-		this.registry = registry;
+		this.registry = SingletonSupplier.of(registry);
 		this.sendConvention = sendConvention;
 		this.processConvention = processConvention;
 		this.clusterTag = clusterTag;
+	}
+
+	/**
+	 * Looks the registry up after all beans exist. A bean post-processor can depend on
+	 * the template, and Spring Boot does not configure a registry that is created that
+	 * early.
+	 */
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.registry.obtain();
 	}
 
 	@Override
@@ -73,7 +86,7 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 		Observation observation = MembershipObservation.PROCESS.start(this.processConvention,
 				DEFAULT_PROCESS_CONVENTION, () -> new MessageProcessObservationContext(message.type(), this.clusterTag,
 						message.name(), message.method(), message.traceParent()),
-				this.registry);
+				this.registry.obtain());
 		return runObserved(observation, handler, (result) -> result);
 	}
 
@@ -89,7 +102,7 @@ public final class MicrometerMessageObserver implements MessageObserver, AopInfr
 
 	private Observation startSendObservation(MessageSendObservationContext context) {
 		return MembershipObservation.SEND.start(this.sendConvention, DEFAULT_SEND_CONVENTION, () -> context,
-				this.registry);
+				this.registry.obtain());
 	}
 
 	/**
