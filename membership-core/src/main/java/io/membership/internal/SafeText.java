@@ -3,6 +3,7 @@ package io.membership.internal;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.HexFormat;
+import java.util.StringJoiner;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SafeText {
 
-	/** Longest result, in characters. */
+	/** Longest result of {@link #of}, in characters. */
 	public static final int MAX_LENGTH = 128;
+
+	/** Leaves room for an explanation around text that was already truncated. */
+	private static final int MAX_MESSAGE_LENGTH = 2 * MAX_LENGTH;
+
+	private static final int MAX_CAUSE_DEPTH = 5;
 
 	private static final char ELLIPSIS = '\u2026';
 
@@ -29,19 +35,37 @@ public final class SafeText {
 	 * something was cut off
 	 */
 	public static String of(@Nullable String wireText) {
+		return escapeAndTruncate(wireText, MAX_LENGTH);
+	}
+
+	/**
+	 * Describes an exception and its causes in one line. Log this instead of an exception
+	 * that can quote a peer, as those of TLS engines and HTTP clients do.
+	 */
+	public static String describe(Throwable failure) {
+		StringJoiner text = new StringJoiner(", caused by ");
+		Throwable cause = failure;
+		for (int i = 0; i < MAX_CAUSE_DEPTH && cause != null; i++, cause = cause.getCause()) {
+			text.add(cause.getClass().getSimpleName() + ": "
+					+ escapeAndTruncate(cause.getMessage(), MAX_MESSAGE_LENGTH));
+		}
+		return text.toString();
+	}
+
+	private static String escapeAndTruncate(@Nullable String wireText, int maxLength) {
 		if (wireText == null) {
 			return "null";
 		}
-		if (wireText.length() <= MAX_LENGTH && isPlainAscii(wireText)) {
+		if (wireText.length() <= maxLength && isPlainAscii(wireText)) {
 			return wireText;
 		}
-		StringBuilder safe = new StringBuilder(MAX_LENGTH);
+		StringBuilder safe = new StringBuilder(maxLength);
 		for (int i = 0; i < wireText.length();) {
 			int codePoint = wireText.codePointAt(i);
 			i += Character.charCount(codePoint);
 			String next = escape(codePoint);
 			boolean more = i < wireText.length();
-			if (safe.length() + next.length() > (more ? MAX_LENGTH - 1 : MAX_LENGTH)) {
+			if (safe.length() + next.length() > (more ? maxLength - 1 : maxLength)) {
 				return safe.append(ELLIPSIS).toString();
 			}
 			safe.append(next);

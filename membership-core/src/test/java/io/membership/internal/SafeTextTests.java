@@ -1,5 +1,6 @@
 package io.membership.internal;
 
+import java.io.IOException;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Tag;
@@ -16,6 +17,19 @@ class SafeTextTests {
 	@ValueSource(strings = { "", "node-1.example.org", "n\u00f6de \u4e2d\u6587 \ud83d\ude00", "a'b\"c" })
 	void harmlessTextIsUnchanged(String text) {
 		assertThat(SafeText.of(text)).isEqualTo(text);
+	}
+
+	@Test
+	void anExceptionIsDescribedWithItsCauses() {
+		assertThat(SafeText.describe(new IllegalStateException("a\nb", new IOException())))
+			.isEqualTo("IllegalStateException: a\\nb, caused by IOException: null");
+	}
+
+	@Test
+	void theDescriptionOfAnExceptionIsShortEvenIfItsCausesFormACycle() {
+		IOException first = new IOException("x".repeat(100_000));
+		first.initCause(new IOException(first));
+		assertThat(SafeText.describe(first)).hasSizeLessThan(1500);
 	}
 
 	@Test

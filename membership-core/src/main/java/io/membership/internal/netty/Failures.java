@@ -130,7 +130,8 @@ final class Failures {
 		// the system call.
 		Throwable original = (cause instanceof SocketException && cause.getCause() != null) ? cause.getCause() : cause;
 		String message = original.getMessage();
-		return (message != null) ? SYSCALL_NOISE_PATTERN.matcher(message).replaceFirst("").toLowerCase(Locale.ROOT)
+		return (message != null)
+				? SafeText.of(SYSCALL_NOISE_PATTERN.matcher(message).replaceFirst("").toLowerCase(Locale.ROOT))
 				: original.getClass().getSimpleName();
 	}
 

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.Addresses;
+import io.membership.internal.SafeText;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
@@ -237,7 +238,8 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-		logger.debug("Inbound stream from {} failed: {}", Addresses.format(this.remoteAddress), String.valueOf(cause));
+		logger.debug("Inbound stream from {} failed: {}", Addresses.format(this.remoteAddress),
+				SafeText.describe(cause));
 		onPeerClosed();
 	}
 

@@ -14,6 +14,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 import io.membership.Addresses;
+import io.membership.internal.SafeText;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
 import io.netty.buffer.ByteBuf;
@@ -351,7 +352,7 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 			stream.close();
 			return;
 		}
-		logger.debug("TLS handshake with {} failed", Addresses.format(this.peer), cause);
+		logger.debug("TLS handshake with {} failed: {}", Addresses.format(this.peer), SafeText.describe(cause));
 		// Two failures are not reported as drops. A peer that cancels early sends a
 		// plaintext alert, which cannot be decrypted, and a port check closes the
 		// connection without sending anything. An exceeded limit is reported already.

@@ -51,6 +51,12 @@ class FailuresTests {
 	}
 
 	@Test
+	void aTlsErrorThatQuotesThePeerIsEscapedWhenItIsReportedAsABrokenConnection() {
+		assertThat(Failures.connectionBroken(TARGET, new SSLException("bad name: a\nb", new IOException())))
+			.hasMessage("connection to 10.0.0.1:7946 failed: bad name: a\\nb");
+	}
+
+	@Test
 	void aRefusalIsRecognizedInAnyLanguage() {
 		assertThat(Failures.connectFailed(TARGET, new ConnectException("Verbindungsaufbau abgelehnt")))
 			.matches(Streams::isConnectionRefused);

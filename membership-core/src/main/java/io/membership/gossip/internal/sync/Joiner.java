@@ -241,7 +241,7 @@ public final class Joiner {
 		String text = Addresses.format(address);
 		String error = RefusalAdvice.explain(cause, text, this.context.config());
 		recordAttempt(address, error);
-		logger.debug("Join failed at {}", text, cause);
+		logger.debug("Join failed at {}: {}", text, SafeText.describe(cause));
 		run.onExchangeFailed(address, error, false);
 	}
 

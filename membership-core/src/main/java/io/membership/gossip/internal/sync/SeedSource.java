@@ -173,7 +173,7 @@ public final class SeedSource {
 		catch (Throwable ex) {
 			discovered.clear();
 			problem = String.valueOf(SafeText.printable(ex));
-			logger.debug("The seed provider has failed", SafeText.printable(ex));
+			logger.debug("The seed provider has failed: {}", SafeText.describe(SafeText.printable(ex)));
 		}
 		return new ProviderResult(discovered, problem);
 	}

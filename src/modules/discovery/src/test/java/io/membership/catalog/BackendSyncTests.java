@@ -262,6 +262,20 @@ class BackendSyncTests {
 	}
 
 	@Test
+	void aFailureThatQuotesAMalformedReplyIsLoggedEscapedAndTruncated() {
+		try (RecordedLog log = new RecordedLog(BackendSync.class.getName())) {
+			this.catalog.failureMessage = "Invalid status line: \u001b[2J" + "x".repeat(100_000);
+			this.catalog.refused = "register web"::equals;
+			this.node.register("web", 80);
+			this.cluster.world.advance(Duration.ofSeconds(1));
+			assertThat(log.messagesAt(Level.WARN)).singleElement()
+				.asString()
+				.hasSizeLessThan(500)
+				.contains("Invalid status line: \\u001b[2J");
+		}
+	}
+
+	@Test
 	void aServiceHasOneCallAtATimeWhichSendsItsLatestState() {
 		this.catalog.stuck = (call) -> true;
 		for (int port = 1; port <= 50; port++) {
@@ -313,6 +327,8 @@ class BackendSyncTests {
 		private final List<String> calls = new ArrayList<>();
 
 		private Predicate<String> refused = (call) -> false;
+
+		private String failureMessage = "not reached";
 
 		private Predicate<String> stuck = (call) -> false;
 
@@ -378,7 +394,7 @@ class BackendSyncTests {
 				throw new IllegalStateException("broken");
 			}
 			if (this.failing || this.refused.test(call)) {
-				return CompletableFuture.failedFuture(new IOException("not reached"));
+				return CompletableFuture.failedFuture(new IOException(this.failureMessage));
 			}
 			if (this.silent || this.stuck.test(call)) {
 				return new CompletableFuture<>();

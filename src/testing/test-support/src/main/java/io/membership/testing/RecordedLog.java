@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +49,13 @@ public final class RecordedLog implements AutoCloseable {
 	/** Returns the messages of a level so far. */
 	public List<String> messagesAt(Level level) {
 		return events().filter((line) -> line.getLevel() == level).map(ILoggingEvent::getFormattedMessage).toList();
+	}
+
+	/** Returns all messages so far, each followed by its stack trace if it has one. */
+	public List<String> messagesWithStackTraces() {
+		return events()
+			.map((line) -> line.getFormattedMessage() + ThrowableProxyUtil.asString(line.getThrowableProxy()))
+			.toList();
 	}
 
 	private Stream<ILoggingEvent> events() {

@@ -249,7 +249,8 @@ public final class BackendSync implements SyncTarget {
 
 	private void logSyncFailure(String what, Throwable failure) {
 		Throwable reason = Futures.unwrapCompletionException(failure);
-		logger.warn("Could not sync {} to catalog '{}', retrying later: {}", what, this.backendName, reason.toString());
+		logger.warn("Could not sync {} to catalog '{}', retrying later: {}", what, this.backendName,
+				SafeText.describe(reason));
 	}
 
 	private <T> CompletableFuture<T> callWithTimeout(Supplier<CompletableFuture<T>> call) {
