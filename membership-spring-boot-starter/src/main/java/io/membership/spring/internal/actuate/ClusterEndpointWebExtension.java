@@ -53,8 +53,8 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	/**
 	 * Returns the cluster, or one member.
 	 * @param status statuses of the members to list; {@code null} for all
-	 * @param tag tags of the members to list, each as {@code name=value}; {@code null}
-	 * for all
+	 * @param tag tags of the members to list, as one {@code name=value} or a list of
+	 * them; {@code null} for all
 	 * @param coordinates whether to include network coordinates; {@code null} means false
 	 * @param name name of the only member to return, as an alternative to the path
 	 * variable for names with special characters, such as slashes; {@code null} for the
@@ -64,10 +64,13 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	 */
 	@ReadOperation
 	@RegisterReflectionForBinding(ErrorDescriptor.class)
-	public WebEndpointResponse<OperationResponseBody> cluster(@Nullable List<String> status, @Nullable List<String> tag,
+	public WebEndpointResponse<OperationResponseBody> cluster(@Nullable List<String> status, @Nullable Object tag,
 			@Nullable Boolean coordinates, @Nullable String name) {
+		// If the parameter were a list, Spring would split a single value at its commas.
+		Stream<?> values = (tag instanceof List<?> list) ? list.stream() : Stream.ofNullable(tag);
+		List<String> tags = values.map(String::valueOf).toList();
 		return EndpointResponses.okOrNotFound(
-				() -> (name != null) ? this.endpoint.member(name) : this.endpoint.cluster(status, tag, coordinates));
+				() -> (name != null) ? this.endpoint.member(name) : this.endpoint.cluster(status, tags, coordinates));
 	}
 
 	/**
