@@ -94,7 +94,7 @@ public final class MdnsDiscovery implements AnnouncingSeedProvider {
 
 	@Override
 	public String description() {
-		return "multicast DNS " + this.clusterName;
+		return "multicast DNS " + this.clusterName + " (same subnet only)";
 	}
 
 	/**

@@ -26,10 +26,9 @@ public record MembershipAgentProperties(@NestedConfigurationProperty @DefaultVal
 	/**
 	 * Discovery of members by multicast DNS.
 	 *
-	 * @param mdns Name under which the members of one network find each other by
-	 * multicast DNS, as with the discover option of the serf agent. The network must
-	 * forward multicast, which clouds and containers often do not. Requires Serf's
-	 * protocol.
+	 * @param mdns Name under which the members of one subnet find each other by multicast
+	 * DNS, as with the discover option of the serf agent. The network must forward
+	 * multicast, which clouds and containers often do not. Requires Serf's protocol.
 	 * @param mdnsInterface Network interface for multicast DNS. Lookups default to all
 	 * interfaces. Set it on machines with several networks.
 	 */

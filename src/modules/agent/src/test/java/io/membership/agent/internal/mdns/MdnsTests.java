@@ -104,6 +104,13 @@ class MdnsTests {
 	}
 
 	@Test
+	void theDescriptionInWarningsSaysThatOnlyTheSameSubnetIsSearched() {
+		try (MdnsDiscovery discovery = new MdnsDiscovery("shop", null)) {
+			assertThat(discovery.description()).contains("shop", "same subnet");
+		}
+	}
+
+	@Test
 	void aMissingInterfaceDoesNotFailStartup() {
 		try (MdnsDiscovery discovery = new MdnsDiscovery("x", "no-such-0")) {
 			discovery.announce("me", new InetSocketAddress("127.0.0.1", 7946));
