@@ -396,6 +396,18 @@ class ConsolePageTests {
 	}
 
 	@Test
+	void theNameInTheHeaderStaysOnOneLineOnAPhoneWhenTheMemberStops() throws IOException {
+		this.stub.showMembers(2);
+		try (BrowserTab page = browser.open(this.stub.address() + "#overview", 375, 700, "light")) {
+			page.await("document.querySelector('#self')?.textContent === '" + ConsoleStub.SELF + "'");
+			this.stub.close();
+			page.await("document.querySelector('#connection.lost') !== null");
+			page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve("stopped-on-a-phone.png"));
+			assertThat(page.evaluate("document.querySelector('#self').getClientRects().length").asInt()).isOne();
+		}
+	}
+
+	@Test
 	void theMapDistinguishesThePodsOfADeployment() throws IOException {
 		this.stub.show(List.of(ConsoleStub.member(ConsoleStub.SELF, "alive", false, 1),
 				ConsoleStub.member("orders-orders-7d9f8b6c5d-x7k2p-7946", "alive", false, 2),
