@@ -356,3 +356,57 @@ tests:
           - {labels: '{alertname="MembershipStopped",instance="a"}', value: 1}
           - {labels: '{alertname="MembershipStopped",instance="d"}', value: 1}
           - {labels: '{alertname="MembershipServicesNotSynced",instance="b"}', value: 1}
+
+  - name: A process that resumes after a pause is not stalled, but a blocked event loop is
+    interval: 15s
+    input_series:
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="resumed",membership_cluster="shop"}'
+        values: '0x7 20x3 0x28'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="blocked",membership_cluster="shop"}'
+        values: '0x7 15+15x32'
+    promql_expr_test:
+      - expr: count by (alertname, instance) (count_over_time(ALERTS{alertstate="firing"}[5m]))
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="MembershipLoopStalled",instance="blocked"}', value: 1}
+
+  - name: A short listener queue that keeps draining is quiet, even if it is rarely seen empty
+    interval: 15s
+    input_series:
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x100'
+      - series: 'membership_event_queue_depth{job="app",instance="a",membership_cluster="shop"}'
+        values: '2x3 0x3 1x3 3x3 1x3 2x3 1x3 4x3 1x3 0x3 2x3 1x3 0x52'
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[20m])
+        eval_time: 20m
+        exp_samples: []
+
+  - name: A blocked or slow listener is reported, even next to a busy one
+    interval: 15s
+    input_series:
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="blocked",membership_cluster="shop"}'
+        values: '0x100'
+      - series: 'membership_event_queue_depth{job="app",instance="blocked",membership_cluster="shop"}'
+        values: '0x7 1x92'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="flooded",membership_cluster="shop"}'
+        values: '0x100'
+      - series: 'membership_event_queue_depth{job="app",instance="flooded",membership_cluster="shop"}'
+        values: '0x3 2x3 0x3 1800+1800x88'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="beside-busy",membership_cluster="shop"}'
+        values: '0x100'
+      - series: 'membership_event_queue_depth{job="app",instance="beside-busy",membership_cluster="shop"}'
+        values: '0x7 3x3 5x3 4x3 3x3 5x3 4x3 3x3 5x3 4x3 3x3 5x3 4x3 3x3 5x3 4x3 3x3 5x3 4x3 3x3 5x3 4x3 3x3 5x3 4x3'
+    promql_expr_test:
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing",instance="blocked"})
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="MembershipListenerBlocked",instance="blocked"}', value: 1}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing",instance="flooded"})
+        eval_time: 13m
+        exp_samples:
+          - {labels: '{alertname="MembershipListenerBlocked",instance="flooded"}', value: 1}
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing",instance="beside-busy"})
+        eval_time: 18m
+        exp_samples:
+          - {labels: '{alertname="MembershipListenerBlocked",instance="beside-busy"}', value: 1}

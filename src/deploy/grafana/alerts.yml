@@ -117,20 +117,25 @@ groups:
           summary: "{{ $labels.instance }} is paused frequently"
           description: "Raise or remove its CPU limit, and check its garbage collection."
 
+      # A process that resumes after a pause can report one high sample, which lasts until the next scrape.
       - alert: MembershipLoopStalled
         expr: >-
           membership_heartbeat_age_seconds > 10
           and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+        for: 2m
         labels:
           severity: critical
         annotations:
           summary: "The event loop of {{ $labels.instance }} has been stalled for {{ $value | humanizeDuration }}"
           description: "Take a thread dump, and restart the application."
 
+      # A busy listener's queue can be nonempty in many consecutive samples, so this omits a queue that shrinks and was recently empty.
+      # Shrinking is not enough, because the gauge is a sum, and a busy listener would hide a blocked one.
       - alert: MembershipListenerBlocked
         expr: >-
           membership_event_queue_depth > 0
           and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+          unless (resets(membership_event_queue_depth[5m]) > 0 and min_over_time(membership_event_queue_depth[10m]) == 0)
         for: 5m
         labels:
           severity: warning
