@@ -13,10 +13,10 @@ import javax.net.ssl.SSLEngine;
  * Creates the engines that protect the connections of a member by TLS. The transport
  * decides which side an engine is on, and always requires a certificate of the peer.
  * <p>
- * For most uses {@code (peer) -> context.createSSLEngine(peer.getHostString(),
- * peer.getPort())} is enough; with the address, later connections to a peer resume its
- * session. An engine that verifies the host name compares it with the certificate of the
- * peer on both sides.
+ * For most uses {@code (peer) -> context.createSSLEngine(
+ * peer.getAddress().getHostAddress(), peer.getPort())} is enough; with the address, later
+ * connections to a peer resume its session. An engine that verifies the host name
+ * compares it with the certificate of the peer on both sides.
  *
  * @since 0.1.0
  */

@@ -163,6 +163,19 @@ class HttpRecipeTests {
 	}
 
 	@Test
+	void theUrlHasTheIpAddressEvenAfterTheHostNameWasLookedUp(@TempDir Path classes) throws Exception {
+		try (URLClassLoader loader = DocumentExamples.load(classes, "UrlTag")) {
+			ConfigurableApplicationContext context = this.applications.withWebServer()
+				.withSources(loader.loadClass("UrlTag"))
+				.start("worker");
+			// The address caches the result, and returns it as its host string.
+			context.getBean(ClusterTemplate.class).self().address().getHostName();
+			AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+			assertThat(urlOf("worker", context)).isEqualTo("http://127.0.0.1:" + TestApplications.httpPort(context));
+		}
+	}
+
+	@Test
 	void removingATagWaitsOnlyBrieflyForAListenerThatIsBusy() {
 		ConfigurableApplicationContext context = this.applications.start("worker", "membership.tags.url=old");
 		ClusterTemplate template = context.getBean(ClusterTemplate.class);
