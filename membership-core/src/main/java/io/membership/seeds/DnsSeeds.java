@@ -42,8 +42,7 @@ public final class DnsSeeds implements SeedProvider {
 
 	private static final Duration LOOKUP_TIMEOUT = Duration.ofMinutes(1);
 
-	private static final Pattern DNS_NAME_PATTERN = Pattern
-		.compile("[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?");
+	static final Pattern DNS_NAME_PATTERN = Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?");
 
 	private static final Pattern NAME_SERVER_PATTERN = Pattern
 		.compile("[A-Za-z0-9][A-Za-z0-9.-]*(:\\d{1,5})?|\\[[0-9A-Fa-f:.]+](:\\d{1,5})?");

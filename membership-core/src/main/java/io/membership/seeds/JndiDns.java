@@ -6,15 +6,18 @@ import java.util.ArrayList;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import javax.naming.CompositeName;
 import javax.naming.Context;
 import javax.naming.NameNotFoundException;
 import javax.naming.NamingEnumeration;
 import javax.naming.NamingException;
 import javax.naming.directory.Attribute;
 import javax.naming.directory.DirContext;
-import javax.naming.directory.InitialDirContext;
+import javax.naming.spi.NamingManager;
 
 import io.membership.internal.SafeText;
 import org.slf4j.Logger;
@@ -34,11 +37,19 @@ final class JndiDns implements DnsLookup {
 
 	private static final String MAX_ATTEMPTS = "2";
 
+	/**
+	 * Priority, weight, port and target. The target "." means that there is no service.
+	 */
+	private static final Pattern SRV_RECORD_PATTERN = Pattern
+		.compile("(\\d{1,5}) \\d{1,5} (\\d{1,5}) (\\.|" + DnsSeeds.DNS_NAME_PATTERN.pattern() + ")");
+
 	private static final Logger logger = LoggerFactory.getLogger(JndiDns.class);
 
 	private final List<String> servers;
 
 	private final AtomicBoolean partialFailureLogged = new AtomicBoolean();
+
+	private final AtomicBoolean invalidRecordsLogged = new AtomicBoolean();
 
 	JndiDns(List<String> servers) {
 		this.servers = List.copyOf(servers);
@@ -83,25 +94,30 @@ final class JndiDns implements DnsLookup {
 	@Override
 	public List<Service> resolveServices(String name) throws IOException {
 		List<Service> services = new ArrayList<>();
+		List<String> invalid = new ArrayList<>();
 		for (String text : queryRecords(name, "SRV")) {
-			String[] fields = text.split(" ", -1);
-			try {
-				String host = fields[3].replaceFirst("\\.$", "");
-				if (!host.isEmpty()) {
-					services.add(new Service(host, Integer.parseInt(fields[2]), Integer.parseInt(fields[0])));
-				}
+			Matcher fields = SRV_RECORD_PATTERN.matcher(text);
+			if (!fields.matches()) {
+				invalid.add(text);
 			}
-			catch (NumberFormatException | ArrayIndexOutOfBoundsException ex) {
-				throw new IOException("Malformed SRV record: " + SafeText.of(text), ex);
+			else if (!fields.group(3).equals(".")) {
+				String host = fields.group(3).replaceFirst("\\.$", "");
+				services.add(new Service(host, Integer.parseInt(fields.group(2)), Integer.parseInt(fields.group(1))));
 			}
+		}
+		if (!invalid.isEmpty()) {
+			logger.atLevel(this.invalidRecordsLogged.getAndSet(true) ? Level.DEBUG : Level.WARN)
+				.log("Skipped {} SRV records of {} whose target is not a DNS name, such as '{}'", invalid.size(),
+						SafeText.of(name), SafeText.of(invalid.get(0)));
 		}
 		return services;
 	}
 
 	/**
 	 * Returns the records of one type; a nonexistent name has none. JNDI is dangerous for
-	 * providers that return objects. The DNS provider returns none, and it is selected
-	 * here by class so that no name can choose another.
+	 * providers that return objects. The DNS provider returns none, and is used directly,
+	 * because {@code InitialDirContext} lets a name such as ldap://host/ select another
+	 * provider and server.
 	 */
 	@SuppressWarnings({ "BanJNDI", "JdkObsolete" })
 	private List<String> queryRecords(String name, String type) throws IOException {
@@ -113,9 +129,11 @@ final class JndiDns implements DnsLookup {
 		settings.put("com.sun.jndi.dns.timeout.retries", MAX_ATTEMPTS);
 		List<String> records = new ArrayList<>();
 		try {
-			DirContext dns = new InitialDirContext(settings);
+			DirContext dns = (DirContext) NamingManager.getInitialContext(settings);
 			try {
-				Attribute attribute = dns.getAttributes(name, new String[] { type }).get(type);
+				// JNDI would split a string at each slash, and look for a provider of the
+				// rest.
+				Attribute attribute = dns.getAttributes(new CompositeName().add(name), new String[] { type }).get(type);
 				if (attribute == null) {
 					return records;
 				}

@@ -1,8 +1,14 @@
 package io.membership.seeds;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
@@ -14,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -73,6 +80,52 @@ class DnsNamesTests {
 				.singleElement()
 				.asString()
 				.contains("DNS has no SRV records of misspelled", "_gossip._tcp.misspelled.shop.svc.cluster.local");
+		}
+	}
+
+	@Test
+	void aHostThatIsAUrlSelectsNoOtherJndiProvider() throws IOException {
+		try (TinyDnsServer dns = new TinyDnsServer(); ServerSocketChannel server = ServerSocketChannel.open()) {
+			server.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0)).configureBlocking(false);
+			String url = "ldap://127.0.0.1:" + server.socket().getLocalPort() + "/x";
+			FutureTask<List<String>> lookup = new FutureTask<>(() -> new JndiDns(dns.servers()).resolveAddresses(url));
+			new Thread(lookup).start();
+			AtomicBoolean connected = new AtomicBoolean();
+			eventually(() -> {
+				boolean done = lookup.isDone();
+				try (SocketChannel accepted = server.accept()) {
+					connected.compareAndSet(false, accepted != null);
+				}
+				assertThat(done).isTrue();
+			});
+			assertThat(connected).isFalse();
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "dns://127.0.0.1:1/pod.test", "pod.test/next" })
+	void aHostWithASlashIsOneNameForTheConfiguredServer(String host) throws IOException {
+		try (TinyDnsServer dns = new TinyDnsServer()) {
+			dns.address(host, "10.0.0.1");
+			assertThat(new JndiDns(dns.servers()).resolveAddresses(host)).containsExactly("10.0.0.1");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "ldap://127.0.0.1:1/x", "pod.test/next", "pod.test other", "forged\nline\u001b[2J" })
+	void aTargetThatIsNoDnsNameIsSkippedAndReportedOnce(String target) throws IOException {
+		try (RecordedLog log = new RecordedLog(JndiDns.class.getName(), Level.WARN);
+				TinyDnsServer dns = new TinyDnsServer()) {
+			dns.service("orders", 0, 1, target).service("orders", 0, 2, target).service("orders", 1, 7946, "pod.test");
+			JndiDns lookup = new JndiDns(dns.servers());
+			for (int i = 0; i < 2; i++) {
+				assertThat(lookup.resolveServices("orders"))
+					.containsExactly(new DnsLookup.Service("pod.test", 7946, 1));
+			}
+			assertThat(log.messages()).singleElement()
+				.asString()
+				.contains("2 SRV records of orders")
+				.doesNotContain("\n", "\u001b");
 		}
 	}
 
