@@ -25,7 +25,7 @@ public final class TagSanitizer {
 
 	public TagSanitizer(List<SanitizingFunction> functions) {
 		List<SanitizingFunction> all = new ArrayList<>(functions);
-		all.add(SanitizingFunction.sanitizeValue().ifLikelyCredential().ifValueStringMatches(".*://[^/]*@.*"));
+		all.add(SanitizingFunction.sanitizeValue().ifLikelyCredential().ifValueStringMatches("(?s).*://[^/]*@.*"));
 		// Spring Boot masks every URL and address, which would hide where members listen.
 		SanitizingFunction urls = SanitizingFunction.sanitizeValue().ifLikelySensitive();
 		all.add((it) -> ADDRESS.matcher(String.valueOf(it.getValue())).matches() ? it : urls.applyUnlessFiltered(it));

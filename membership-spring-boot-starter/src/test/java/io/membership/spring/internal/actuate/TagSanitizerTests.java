@@ -3,6 +3,7 @@ package io.membership.spring.internal.actuate;
 import java.util.List;
 import java.util.Map;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,6 +32,12 @@ class TagSanitizerTests {
 			"database, postgres://admin:secret@db/shop" })
 	void aValueThatCanHoldASecretIsMasked(String name, String value) {
 		assertThat(this.sanitizer.sanitize(Map.of(name, value))).containsEntry(name, "******");
+	}
+
+	@Test
+	void aUrlWithCredentialsIsMaskedInAValueOfSeveralLines() {
+		assertThat(this.sanitizer.sanitize(Map.of("database", "postgres://admin:secret@db/shop\n")))
+			.containsEntry("database", "******");
 	}
 
 }
