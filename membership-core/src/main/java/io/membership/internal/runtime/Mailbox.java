@@ -297,9 +297,17 @@ public final class Mailbox<E> {
 	 * @return whether to apply back pressure
 	 */
 	public boolean isBacklogged() {
+		return isBacklogged(false);
+	}
+
+	/**
+	 * Like {@link #isBacklogged()}, for a producer that has an additional limit.
+	 * @param nearOtherLimit whether to treat the mailbox as over half full
+	 */
+	public boolean isBacklogged(boolean nearOtherLimit) {
 		long now = this.nanoClock.getAsLong();
 		synchronized (this.queue) {
-			boolean halfFull = this.queue.isHalfFull();
+			boolean halfFull = nearOtherLimit || this.queue.isHalfFull();
 			if (!halfFull || this.receiverProgressed) {
 				this.receiverProgressed = false;
 				this.lastProgressNanos = now;

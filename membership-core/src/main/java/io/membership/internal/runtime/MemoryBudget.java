@@ -60,6 +60,11 @@ public final class MemoryBudget {
 		 * handshake, and unsent packets over TCP, each have the same limit.
 		 */
 		STREAMS(20),
+		/**
+		 * Calls that wait for the states of all channels. It exceeds {@link #STREAMS}, so
+		 * that the largest message fits and leaves room for other channels.
+		 */
+		STATE_CALLS(25),
 		/** Events that wait for the listeners of the application. */
 		LISTENERS(8);
 

@@ -373,37 +373,43 @@ final class ChannelExchange {
 		if (waiting == null) {
 			return;
 		}
-		ClusterMember peer = this.members.get(remote.sender());
+		// The callback outlives the difference, so it must not capture the message.
+		String sender = remote.sender();
+		long exchange = remote.exchange();
+		boolean last = remote.last();
+		byte[] remoteDigest = remote.digest();
+		int size = remote.difference().length;
+		ClusterMember peer = this.members.get(sender);
 		Runnable then = () -> {
-			if (remote.last() && this.catchUp.ownsExchange(remote.exchange(), remote.sender())) {
+			if (last && this.catchUp.ownsExchange(exchange, sender)) {
 				// A state without a digest is always sent whole. Report its size as zero,
 				// or the catch-up would fetch a large one again and again.
-				this.catchUp.onDifferenceMerged(this.stateCalls.hasDigest() ? remote.difference().length : 0);
+				this.catchUp.onDifferenceMerged(this.stateCalls.hasDigest() ? size : 0);
 			}
-			else if (!remote.last() && peer != null) {
-				computeDifference(remote.digest(), (digest, difference) -> {
+			else if (!last && peer != null) {
+				computeDifference(remoteDigest, (digest, difference) -> {
 					// A catch-up completes on this reply, so it needs even an empty one.
 					if (difference.length > 0 || waiting.forCatchUp()) {
-						send(peer, new Difference(this.channel.name(), this.localName, remote.exchange(), true,
-								new byte[0], difference));
+						send(peer, new Difference(this.channel.name(), this.localName, exchange, true, new byte[0],
+								difference));
 					}
 				});
 			}
 		};
-		if (remote.difference().length > 0) {
-			mergeDifference(remote.difference(), then);
+		if (size > 0) {
+			mergeDifference(remote.difference(), remoteDigest.length, then);
 		}
 		else {
 			then.run();
 		}
 	}
 
-	private void mergeDifference(byte[] difference, Runnable then) {
+	private void mergeDifference(byte[] difference, int retainedBytes, Runnable then) {
 		boolean page = difference.length >= ReplicatedState.PAGE_BYTES;
 		if (page) {
 			this.catchUp.onPageReceived();
 		}
-		this.stateCalls.merge(difference, (changed) -> {
+		this.stateCalls.merge(difference, retainedBytes, (changed) -> {
 			then.run();
 			if (page) {
 				// A state without a digest has no next page. Another request would fetch

@@ -6,10 +6,10 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
+import io.membership.channel.ChannelMemory.Reservation;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.Mailbox;
@@ -32,7 +32,8 @@ final class StateCalls {
 
 	private static final int MAX_PENDING_CALLS = 10_000;
 
-	private static final long MAX_UNMERGED_BYTES = 4L * ReplicatedState.PAGE_BYTES;
+	/** Estimated size of a waiting call and its callbacks, without their arrays. */
+	private static final long CALL_OVERHEAD_BYTES = 400;
 
 	private static final long PAUSE_BETWEEN_PARTS_NANOS = 500_000L;
 
@@ -41,13 +42,15 @@ final class StateCalls {
 	 *
 	 * @param changedMember the member whose change is reported; such a call is never
 	 * dropped
-	 * @param onDropped runs instead of the work if the mailbox is full
+	 * @param reservation released here if the call is dropped or throws, and otherwise by
+	 * the work
+	 * @param onDropped runs instead of the work if too much is waiting
 	 */
-	private record Call(@Nullable String changedMember, int bytes, Consumer<ReplicatedState> work, Runnable onDropped) {
+	private record Call(@Nullable String changedMember, Reservation reservation, Consumer<ReplicatedState> work,
+			Runnable onDropped) {
 	}
 
-	/** The size of the parts that wait to be merged. */
-	private final AtomicLong unmergedBytes = new AtomicLong();
+	private final RateLimit dropWarningRateLimit = new RateLimit(Duration.ofMinutes(1));
 
 	private final RateLimit warningRateLimit = new RateLimit(Duration.ofMinutes(1));
 
@@ -62,21 +65,24 @@ final class StateCalls {
 
 	private final ChannelMetrics metrics;
 
+	private final ChannelMemory memory;
+
 	private final @Nullable Mailbox<Call> mailbox;
 
 	private volatile boolean hasDigest;
 
 	StateCalls(NodeRuntime runtime, Executor eventLoop, StateChannelConfig config, ReplicatedState state,
-			ChannelMetrics metrics, RunningListeners running) {
+			ChannelMetrics metrics, ChannelMemory memory, RunningListeners running) {
 		this.runtime = runtime;
 		this.eventLoop = eventLoop;
 		this.channelName = config.name();
 		this.state = state;
 		this.metrics = metrics;
+		this.memory = memory;
 		this.mailbox = config.onEventLoop() ? null
 				: new Mailbox<>("of channel " + config.name(), this::runCall, runtime.blockingExecutor(),
-						Mailbox.Limits.of(MAX_PENDING_CALLS), new CallOverflowPolicy(), new MailboxMetrics(running),
-						runtime::nanoTime);
+						new Mailbox.Limits(MAX_PENDING_CALLS, Long.MAX_VALUE), new CallOverflowPolicy(),
+						new MailboxMetrics(running), runtime::nanoTime);
 	}
 
 	/** Returns whether the state had a digest after it last merged a difference. */
@@ -89,7 +95,7 @@ final class StateCalls {
 	 * so that its mailbox overflows instead of blocking the senders.
 	 */
 	boolean isReady() {
-		return this.mailbox == null || !this.mailbox.isBacklogged();
+		return this.mailbox == null || !this.mailbox.isBacklogged(this.memory.isHalfFull());
 	}
 
 	/**
@@ -99,42 +105,53 @@ final class StateCalls {
 	 * @param dropped runs instead, on the event loop, if too many calls are waiting
 	 */
 	void call(int bytes, Consumer<ReplicatedState> work, Runnable dropped) {
-		submitCall(new Call(null, bytes, work, dropped));
+		Reservation reservation = this.memory.new Reservation();
+		Call call = new Call(null, reservation, (replica) -> {
+			work.accept(replica);
+			reservation.release();
+		}, dropped);
+		if (this.mailbox == null) {
+			runCall(call);
+		}
+		else {
+			submitIfRoom(call, bytes);
+		}
 	}
 
 	/**
 	 * Merges a difference, one {@linkplain ReplicatedState#split part} in each task.
+	 * @param retainedBytes the memory that {@code then} holds until it runs
 	 * @param then receives, on the event loop, whether the state has changed
 	 * @param dropped runs instead if too much is waiting
 	 */
-	void merge(byte[] difference, Consumer<Boolean> then, Runnable dropped) {
-		call(difference.length, (replica) -> {
-			List<byte[]> parts = replica.split(difference);
-			if (parts.size() > 1 && this.unmergedBytes.get() > MAX_UNMERGED_BYTES) {
-				this.eventLoop.execute(dropped);
-				return;
-			}
-			mergeNextPart(replica, new ArrayDeque<>(parts), hashState(replica, replica.digest()), then, dropped);
-		}, dropped);
+	void merge(byte[] difference, int retainedBytes, Consumer<Boolean> then, Runnable dropped) {
+		Reservation reservation = this.memory.new Reservation();
+		submitIfRoom(new Call(null, reservation, (replica) -> {
+			Deque<byte[]> parts = new ArrayDeque<>(replica.split(difference));
+			reservation
+				.resize(CALL_OVERHEAD_BYTES + retainedBytes + parts.stream().mapToLong((part) -> part.length).sum());
+			mergeNextPart(replica, parts, hashState(replica, replica.digest()), reservation, then, dropped);
+		}, dropped), difference.length + retainedBytes);
 	}
 
-	private void mergeNextPart(ReplicatedState replica, Deque<byte[]> parts, byte[] before, Consumer<Boolean> then,
-			Runnable dropped) {
+	private void mergeNextPart(ReplicatedState replica, Deque<byte[]> parts, byte[] before, Reservation reservation,
+			Consumer<Boolean> then, Runnable dropped) {
 		replica.merge(parts.remove());
 		if (parts.isEmpty()) {
 			byte[] digest = replica.digest();
 			this.hasDigest = digest.length > 0;
 			boolean changed = !Arrays.equals(before, hashState(replica, digest));
-			this.eventLoop.execute(() -> then.accept(changed));
+			this.eventLoop.execute(() -> {
+				// Release first, because the callback needs the room for its next call.
+				reservation.release();
+				then.accept(changed);
+			});
 			return;
 		}
-		int bytes = parts.stream().mapToInt((part) -> part.length).sum();
-		this.unmergedBytes.addAndGet(bytes);
+		Call next = new Call(null, reservation,
+				(same) -> mergeNextPart(same, parts, before, reservation, then, dropped), dropped);
 		// Use a timer, which unlike a queued task lets the event loop handle I/O first.
-		this.eventLoop.execute(() -> this.runtime.schedule(PAUSE_BETWEEN_PARTS_NANOS, () -> {
-			this.unmergedBytes.addAndGet(-bytes);
-			call(bytes, (same) -> mergeNextPart(same, parts, before, then, dropped), dropped);
-		}));
+		this.eventLoop.execute(() -> this.runtime.schedule(PAUSE_BETWEEN_PARTS_NANOS, () -> submitCall(next)));
 	}
 
 	/** Hashes a digest; a state without one is compared as a whole. */
@@ -143,8 +160,34 @@ final class StateCalls {
 	}
 
 	void onMemberChanged(ClusterMember member, boolean known) {
-		submitCall(new Call(member.name(), 0, (replica) -> replica.memberChanged(member, known), () -> {
-		}));
+		submitCall(new Call(member.name(), this.memory.new Reservation(),
+				(replica) -> replica.memberChanged(member, known), () -> {
+				}));
+	}
+
+	/**
+	 * Submits a call, or drops it for lack of memory. A state on the event loop, such as
+	 * the catalog, cannot be stuck. It may always merge one difference, so that stuck
+	 * channels cannot starve it.
+	 */
+	private void submitIfRoom(Call call, int bytes) {
+		if (this.memory.hasRoomFor(CALL_OVERHEAD_BYTES + bytes) || (this.mailbox == null && this.memory.isEmpty())) {
+			call.reservation().resize(CALL_OVERHEAD_BYTES + bytes);
+			submitCall(call);
+			return;
+		}
+		if (this.dropWarningRateLimit.tryAcquire(this.runtime.nanoTime())) {
+			logger.warn(
+					"Channel {} drops messages until a later exchange, because those that wait for a state fill their share of membership.limits.memory",
+					this.channelName);
+		}
+		dropCall(call);
+	}
+
+	private void dropCall(Call call) {
+		call.reservation().release();
+		this.metrics.increment(Counter.OVERFLOWED);
+		call.onDropped().run();
 	}
 
 	private void submitCall(Call call) {
@@ -161,6 +204,7 @@ final class StateCalls {
 			call.work().accept(this.state);
 		}
 		catch (Throwable ex) {
+			call.reservation().release();
 			if (this.warningRateLimit.tryAcquire(this.runtime.nanoTime())) {
 				logger.warn("The state of channel {} threw an exception", this.channelName, SafeText.printable(ex));
 			}
@@ -175,14 +219,8 @@ final class StateCalls {
 		}
 
 		@Override
-		public long sizeInBytes(Call call) {
-			return call.bytes();
-		}
-
-		@Override
 		public @Nullable Call dropNotification(Call call) {
-			StateCalls.this.metrics.increment(Counter.OVERFLOWED);
-			call.onDropped().run();
+			dropCall(call);
 			return null;
 		}
 
