@@ -7,7 +7,8 @@ import java.util.Map;
  *
  * @param reached how many addresses were contacted successfully; a name that resolves to
  * several addresses counts each of them
- * @param failures the addresses that could not be contacted, each with the reason
+ * @param failures the addresses that could not be contacted, each with the reason. They
+ * are escaped, truncated and stripped of passwords for display
  * @since 0.1.0
  */
 public record JoinResult(int reached, Map<String, String> failures) {

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.membership.Addresses;
+import io.membership.internal.SafeText;
 
 /**
  * An address to join, as configured: {@code host}, {@code host:port}, {@code [v6]:port}
@@ -21,6 +22,9 @@ import io.membership.Addresses;
  */
 public record JoinAddress(String host, int port) {
 
+	/** The longest text of an address, in characters. */
+	public static final int MAX_LENGTH = 512;
+
 	private static final Pattern HOST_NAME_PATTERN = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.-]*");
 
 	private static final Pattern JGROUPS_NOTATION = Pattern.compile("([^\\[\\]]+)\\[(\\d+)]");
@@ -28,8 +32,12 @@ public record JoinAddress(String host, int port) {
 	private static final Pattern SRV_NOTATION = Pattern
 		.compile("(?:dnssrv(?:noa)?\\+|(?:dns\\+)?(?=_[^.]+\\._(?:tcp|udp)\\.))([^:]+)(?::\\d+)?");
 
-	/** A URL, an Akka address or an Erlang node name; the group is the host. */
-	private static final Pattern URL_NOTATION = Pattern.compile("(?:.*://+(?:[^/@]*@)?|[^/@]*@)(\\[[^]]*]|[^:/?]+).*");
+	/**
+	 * A URL, an Akka address or an Erlang node name; the group is the host. Without
+	 * {@code DOTALL}, a line separator after the host would make it backtrack.
+	 */
+	private static final Pattern URL_NOTATION = Pattern.compile("(?:.*://+(?:[^/]*@)?|[^/]*@)(\\[[^]]*]|[^:/?]+).*",
+			Pattern.DOTALL);
 
 	/**
 	 * Matches an IPv4 address and what users mistake for one: a range, a wildcard, a
@@ -52,6 +60,13 @@ public record JoinAddress(String host, int port) {
 	 */
 	public static JoinAddress parse(String text, int defaultPort) {
 		String address = text.trim();
+		// Seeds can come from outsiders, and are parsed on the event loop.
+		if (address.length() > MAX_LENGTH) {
+			throw invalid(text, "is too long; use at most " + MAX_LENGTH + " characters");
+		}
+		if (address.chars().anyMatch(Character::isISOControl)) {
+			throw invalid(text, "contains a control character; use host, host:port or [v6]:port");
+		}
 		rejectOtherNotations(address);
 		address = address.startsWith("dns+") ? address.substring("dns+".length()) : address;
 		int slash = address.indexOf('/');
@@ -68,8 +83,7 @@ public record JoinAddress(String host, int port) {
 		int colon = address.lastIndexOf(':');
 		if (address.startsWith("[")) {
 			if (bracket < 0 || (bracket + 1 < address.length() && colon != bracket + 1)) {
-				throw new IllegalArgumentException(
-						"'" + text + "' has no closing bracket before its port; use [v6]:port");
+				throw invalid(text, "has no closing bracket before its port; use [v6]:port");
 			}
 			host = address.substring(1, bracket);
 			if (colon > bracket) {
@@ -81,15 +95,17 @@ public record JoinAddress(String host, int port) {
 			port = address.substring(colon + 1);
 		}
 		if (host.isEmpty()) {
-			throw new IllegalArgumentException("'" + text + "' names no host; use host, host:port or [v6]:port");
+			throw invalid(text, "names no host; use host, host:port or [v6]:port");
 		}
 		if (NUMERIC_HOST_PATTERN.matcher(host).matches() && (!host.contains(".") || Addresses.literal(host) == null)) {
-			throw new IllegalArgumentException("'" + text + "' is not an IP address, and ranges are not scanned; "
+			throw invalid(text, "is not an IP address, and ranges are not scanned; "
 					+ "use host:port for two or three members, with commas between them");
 		}
-		if ((host.indexOf(':') >= 0) ? !isIpLiteral(host) : !HOST_NAME_PATTERN.matcher(host).matches()) {
-			throw new IllegalArgumentException("'" + text
-					+ "' is not one address; use host, host:port or [v6]:port, and commas between several addresses");
+		boolean validHost = (host.indexOf(':') >= 0) ? isIpLiteral(host) : HOST_NAME_PATTERN.matcher(host).matches();
+		// A port with an @ is a password, which the message about the port would show.
+		if (!validHost || port.contains("@")) {
+			throw invalid(text,
+					"is not one address; use host, host:port or [v6]:port, and commas between several addresses");
 		}
 		return new JoinAddress(host, port.isEmpty() ? defaultPort : parsePort(text, port));
 	}
@@ -97,22 +113,32 @@ public record JoinAddress(String host, int port) {
 	private static void rejectOtherNotations(String text) {
 		Matcher srv = SRV_NOTATION.matcher(text);
 		if (srv.matches()) {
-			throw new IllegalArgumentException(
-					"'" + text + "' names SRV records; use membership.seeds.srv=" + srv.group(1));
+			throw invalid(text, "names SRV records; use membership.seeds.srv=" + SafeText.of(srv.group(1)));
 		}
-		// The next two notations can contain credentials, so their error messages omit or
-		// mask them.
 		if (text.contains("provider=")) {
 			throw new IllegalArgumentException("go-discover's 'provider=...' is not supported; "
 					+ "use membership.seeds.jdbc.enabled=true, membership.seeds.dns or a SeedProvider");
 		}
 		Matcher url = URL_NOTATION.matcher(text);
 		if (url.matches()) {
-			String masked = text.replaceFirst(":[^:/]*@", ":***@");
-			throw new IllegalArgumentException(
-					"'" + masked + "' is not one host: a seed has no scheme, user or path; use " + url.group(1) + " or "
-							+ url.group(1) + ":port with the gossip port of that member");
+			String host = SafeText.of(url.group(1));
+			throw invalid(text, "is not one host: a seed has no scheme, user or path; use " + host + " or " + host
+					+ ":port with the gossip port of that member");
 		}
+	}
+
+	private static IllegalArgumentException invalid(String text, String problem) {
+		return new IllegalArgumentException("'" + describe(text) + "' " + problem);
+	}
+
+	/** Returns any seed as it may be shown: short, escaped and without credentials. */
+	public static String describe(String text) {
+		if (text.contains("provider=")) {
+			return "provider=...";
+		}
+		int afterUser = text.lastIndexOf('@') + 1;
+		String user = text.substring(0, afterUser).replaceFirst("(?s):(?!//).*", ":***@");
+		return SafeText.of(user + text.substring(afterUser));
 	}
 
 	/** An IPv6 address may name the interface of this machine, as in fe80::1%eth0. */
@@ -131,7 +157,7 @@ public record JoinAddress(String host, int port) {
 		catch (NumberFormatException ex) {
 			// Report it below, like a port that is out of range.
 		}
-		throw new IllegalArgumentException("'" + text + "' has an invalid port '" + port + "'; use 1 to 65535");
+		throw invalid(text, "has an invalid port '" + SafeText.of(port) + "'; use 1 to 65535");
 	}
 
 	/** Resolves all addresses of the host; blocking. */

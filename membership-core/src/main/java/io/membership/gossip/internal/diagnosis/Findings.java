@@ -17,6 +17,7 @@ import io.membership.MemberStatus;
 import io.membership.PacketProtocol;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.advice.CertificateAdvice;
@@ -28,7 +29,6 @@ import io.membership.gossip.internal.sync.Joiner;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NameDispute;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.SafeText;
 
 /**
  * Derives problems and recommended actions from a check of the seeds and from recent
@@ -132,7 +132,7 @@ public final class Findings {
 		}
 		for (SeedCheck.Seed seed : seeds) {
 			if (seed.lookupError != null) {
-				add(Rank.SYMPTOM, "The seed " + SafeText.of(seed.configuredAddress) + " leads to no address: "
+				add(Rank.SYMPTOM, "The seed " + JoinAddress.describe(seed.configuredAddress) + " leads to no address: "
 						+ seed.lookupError + ".", "Correct membership.join, or check the name server.");
 			}
 			seed.targets.stream().filter((target) -> !target.isSelf).forEach(this::checkSeedAddress);

@@ -12,6 +12,7 @@ import io.membership.Addresses;
 import io.membership.PacketProtocol;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.PingTimeoutException;
+import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Pinger;
@@ -19,7 +20,6 @@ import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.sync.SeedSource;
-import io.membership.internal.SafeText;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -250,7 +250,7 @@ public final class SeedCheck {
 		}
 
 		Diagnosis.Seed toDiagnosis(Function<InetSocketAddress, Diagnosis.@Nullable Attempt> lastJoin) {
-			return new Diagnosis.Seed(SafeText.of(this.configuredAddress),
+			return new Diagnosis.Seed(JoinAddress.describe(this.configuredAddress),
 					this.targets.stream().map((target) -> target.toDiagnosis(lastJoin.apply(target.address))).toList(),
 					this.lookupError);
 		}

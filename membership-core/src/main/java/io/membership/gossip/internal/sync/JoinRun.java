@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 
 import io.membership.Addresses;
 import io.membership.gossip.JoinResult;
+import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.context.NodeContext;
 import org.jspecify.annotations.Nullable;
 
@@ -112,19 +113,21 @@ final class JoinRun {
 	}
 
 	private void onSeedsResolved(List<SeedResolver.Lookup> lookups) {
+		Set<InetSocketAddress> added = new LinkedHashSet<>();
 		for (SeedResolver.Lookup lookup : lookups) {
 			this.pendingAddressSources--;
 			this.unansweredSeeds.remove(lookup.seed());
 			if (lookup.error() != null) {
-				this.failures.put(lookup.seed(), lookup.error());
+				this.failures.put(JoinAddress.describe(lookup.seed()), lookup.error());
 			}
 			for (InetSocketAddress address : lookup.addresses()) {
 				if (this.resolvedAddresses.add(address) && this.addressFilter.test(address)) {
-					this.pendingTargets.removeIf((member) -> member.getKey().equals(address));
-					this.pendingTargets.add(Map.entry(address, Joiner.ANY_NODE_NAME));
+					added.add(address);
 				}
 			}
 		}
+		this.pendingTargets.removeIf((member) -> added.contains(member.getKey()));
+		added.forEach((address) -> this.pendingTargets.add(Map.entry(address, Joiner.ANY_NODE_NAME)));
 		startExchangesOrFinish();
 	}
 

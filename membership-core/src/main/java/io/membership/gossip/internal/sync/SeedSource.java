@@ -39,8 +39,6 @@ public final class SeedSource {
 	/** Maximum number of addresses used from one provider call; most may be stale. */
 	public static final int MAX_DISCOVERED_SEEDS = Joiner.MAX_CONCURRENCY;
 
-	private static final int MAX_ADDRESS_LENGTH = 512;
-
 	/** Interval at which repeated failures are logged. */
 	private static final Duration WARN_INTERVAL = Duration.ofMinutes(10);
 
@@ -165,7 +163,7 @@ public final class SeedSource {
 		String problem = null;
 		try {
 			for (String address : this.resolver.callProvider(asked)) {
-				if (address != null && !address.isBlank() && address.length() <= MAX_ADDRESS_LENGTH) {
+				if (address != null && !address.isBlank() && address.length() <= JoinAddress.MAX_LENGTH) {
 					discovered.add(address);
 				}
 			}

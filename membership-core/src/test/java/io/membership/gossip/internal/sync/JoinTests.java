@@ -1,18 +1,23 @@
 package io.membership.gossip.internal.sync;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.membership.ConfigException;
 import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.gossip.CidrBlock;
 import io.membership.gossip.Delegates;
+import io.membership.gossip.Diagnosis;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
@@ -32,13 +37,16 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** Who gets into a cluster, by which address, and who does not. */
 class JoinTests {
@@ -96,6 +104,67 @@ class JoinTests {
 		assertThat(result.reached()).isEqualTo(1);
 		assertThat(result.failures()).containsOnlyKeys(text);
 		assertThat(Memberlists.unsuspected(a)).containsExactly("a", "b");
+	}
+
+	@Test
+	void controlCharactersAndOverlongTextAreRefusedWhateverTheNotation() {
+		assertThatIllegalArgumentException().isThrownBy(() -> JoinAddress.parse("na\nme/host", 1))
+			.withMessageContaining("control character");
+		assertThatIllegalArgumentException().isThrownBy(() -> JoinAddress.parse("a".repeat(513), 1))
+			.withMessageContaining("512 characters");
+		assertThat(JoinAddress.parse("a".repeat(512) + "\r\n", 1).host()).hasSize(512);
+	}
+
+	/** If the pattern failed at the separator, it would backtrack for milliseconds. */
+	@ParameterizedTest
+	@ValueSource(strings = { "\u2028", "\u2029" })
+	void aUrlWithAUnicodeLineSeparatorIsRecognized(String separator) {
+		assertThatIllegalArgumentException().isThrownBy(() -> JoinAddress.parse("a@orders:" + separator + "x", 1))
+			.withMessageContaining("use orders or orders:port");
+	}
+
+	static Stream<String> hostileSeeds() {
+		return Stream.of("a@" + "a".repeat(500) + ":\nx", "x,".repeat(30_000), "host\u001b[2J", "a@b\u202e",
+				"dnssrv+a\u202e", "host:1\u202e", "http://user:secret@orders", "http://user:secret:1/2@orders",
+				"http://user:p@secret@orders", "name/user:secret@orders", "user:secret\n@orders",
+				"user:secret" + "x".repeat(600) + "@orders", "provider=aws secret_access_key=secret");
+	}
+
+	@ParameterizedTest(name = "{index}")
+	@MethodSource("hostileSeeds")
+	void aBadSeedIsReportedBrieflyWithEscapesAndWithoutCredentials(String seed) {
+		assertThatIllegalArgumentException().isThrownBy(() -> JoinAddress.parse(seed, 1))
+			.satisfies((ex) -> assertSafe(ex.getMessage()));
+		this.cluster.start("a");
+		List<String> seeds = List.of(seed, "10.0.0.1:7946");
+		SimulatedMember b = this.cluster.startMemberlist("b",
+				(config) -> config.withSeeds((join) -> join.withProvider(() -> seeds)));
+		this.cluster.await("the provider's other seed is joined", this.cluster::agreed, Duration.ofSeconds(15));
+		JoinResult result = this.cluster.await(b.memberlist().join(seeds));
+		assertThat(result.reached()).isOne();
+		assertThat(result.failures()).hasSize(1);
+		assertSafe(result.failures().toString());
+		Diagnosis diagnosis = this.cluster.await(b.memberlist().diagnose());
+		assertThat(diagnosis.toString()).doesNotContain("secret", "\u001b", "\u202e", "\nx");
+	}
+
+	private static void assertSafe(String message) {
+		assertThat(message).hasSizeLessThan(600).doesNotContain("secret", "\n", "\u001b", "\u202e");
+	}
+
+	@Test
+	@Tag("ci")
+	void theTimeToAcceptAListOfAddressesIsNotQuadraticInItsLength() {
+		SimulatedMember a = this.cluster.start("a");
+		List<String> many = IntStream.range(0, 100_000)
+			.mapToObj((i) -> "10." + (1 + (i >> 16)) + "." + (i >> 8 & 255) + "." + (i & 255))
+			.toList();
+		ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+		long start = threads.getCurrentThreadCpuTime();
+		a.memberlist().join(many);
+		this.cluster.advance(Duration.ofMillis(100));
+		Duration cpuTime = Duration.ofNanos(threads.getCurrentThreadCpuTime() - start);
+		assertThat(cpuTime).isLessThan(Duration.ofSeconds(15));
 	}
 
 	@ParameterizedTest

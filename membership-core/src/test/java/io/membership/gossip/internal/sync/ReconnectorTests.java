@@ -14,6 +14,7 @@ import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.SafeText;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Tag;
@@ -68,13 +69,13 @@ class ReconnectorTests {
 		assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> this.cluster.startMemberlist("member",
 					(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1", malformed)))))
-			.withMessageContaining("'" + malformed + "'")
+			.withMessageContaining("'" + SafeText.of(malformed) + "'")
 			.satisfies((ex) -> assertThat(ex.setting()).isEqualTo("join"));
 		this.cluster.start("seed");
 		SimulatedMember member = this.cluster.start("other");
 		JoinResult result = this.cluster.await(member.memberlist().join(List.of(malformed, "10.0.0.2:7946")));
 		assertThat(result.reached()).isEqualTo(1);
-		assertThat(result.failures()).containsOnlyKeys(malformed);
+		assertThat(result.failures()).containsOnlyKeys(SafeText.of(malformed));
 	}
 
 	@ParameterizedTest
