@@ -23,7 +23,7 @@ import io.membership.internal.SafeText;
 public record JoinAddress(String host, int port) {
 
 	/** The longest text of an address, in characters. */
-	public static final int MAX_LENGTH = 512;
+	private static final int MAX_LENGTH = 512;
 
 	private static final Pattern HOST_NAME_PATTERN = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.-]*");
 

@@ -163,7 +163,7 @@ public final class SeedSource {
 		String problem = null;
 		try {
 			for (String address : this.resolver.callProvider(asked)) {
-				if (address != null && !address.isBlank() && address.length() <= JoinAddress.MAX_LENGTH) {
+				if (address != null && !address.isBlank()) {
 					discovered.add(address);
 				}
 			}

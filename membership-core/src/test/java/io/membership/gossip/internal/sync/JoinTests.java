@@ -145,6 +145,7 @@ class JoinTests {
 		assertThat(result.failures()).hasSize(1);
 		assertSafe(result.failures().toString());
 		Diagnosis diagnosis = this.cluster.await(b.memberlist().diagnose());
+		assertThat(diagnosis.seeds()).filteredOn((each) -> each.error() != null).hasSize(1);
 		assertThat(diagnosis.toString()).doesNotContain("secret", "\u001b", "\u202e", "\nx");
 	}
 
