@@ -265,10 +265,10 @@ public interface ClusterTemplate {
 	 * <p>
 	 * The query waits for every {@linkplain ClusterMember#isPresent() present} member
 	 * that it selects, including one that is shutting down. It ends as soon as each has
-	 * replied, failed or left, or at the timeout. Delivery is best effort, so check which
-	 * members are missing. A member whose handler fails, or whose answer cannot be
-	 * converted, is logged and omitted. A query has up to 1 KB, and an answer up to 1
-	 * MiB.
+	 * replied, has failed, or has been gone for a second after leaving, or at the
+	 * timeout. Delivery is best effort, so check which members are missing. A member
+	 * whose handler fails, or whose answer cannot be converted, is logged and omitted. A
+	 * query has up to 1 KB, and an answer up to 1 MiB.
 	 */
 	interface QuerySpec {
 

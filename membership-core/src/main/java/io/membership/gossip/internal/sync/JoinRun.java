@@ -202,7 +202,8 @@ final class JoinRun {
 			this.joiner.scheduleFollowUpPushPull();
 		}
 		Map<String, String> all = new LinkedHashMap<>(this.failures);
-		this.unansweredSeeds.forEach((seed) -> all.put(seed, "no answer yet; the attempt continues in the background"));
+		this.unansweredSeeds.forEach((seed) -> all.put(JoinAddress.describe(seed),
+				"no answer yet; the attempt continues in the background"));
 		this.onComplete
 			.accept(new Joiner.Attempt(new JoinResult(this.reachedCount, all), Set.copyOf(this.resolvedAddresses),
 					this.firstReachedAddress, this.foundNewMembers, this.foundReusedAddress));

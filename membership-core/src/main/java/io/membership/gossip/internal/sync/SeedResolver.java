@@ -20,7 +20,6 @@ import io.membership.Addresses;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedProvider;
 import io.membership.gossip.internal.JoinAddress;
-import io.membership.internal.SafeText;
 import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.LimitedExecutor;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +79,7 @@ public final class SeedResolver {
 					: startOrShareLookup(seed, address);
 		}
 		catch (IllegalArgumentException ex) {
-			return CompletableFuture.completedFuture(new Lookup(seed, List.of(), SafeText.of(ex.getMessage())));
+			return CompletableFuture.completedFuture(new Lookup(seed, List.of(), ex.getMessage()));
 		}
 	}
 

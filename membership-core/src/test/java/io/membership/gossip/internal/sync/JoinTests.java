@@ -144,6 +144,8 @@ class JoinTests {
 		assertThat(result.reached()).isOne();
 		assertThat(result.failures()).hasSize(1);
 		assertSafe(result.failures().toString());
+		assertThatIllegalArgumentException().isThrownBy(() -> JoinAddress.parse(seed, 1))
+			.withMessage(result.failures().values().iterator().next());
 		Diagnosis diagnosis = this.cluster.await(b.memberlist().diagnose());
 		assertThat(diagnosis.seeds()).filteredOn((each) -> each.error() != null).hasSize(1);
 		assertThat(diagnosis.toString()).doesNotContain("secret", "\u001b", "\u202e", "\nx");

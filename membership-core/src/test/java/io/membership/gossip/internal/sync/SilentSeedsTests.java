@@ -113,9 +113,11 @@ class SilentSeedsTests {
 				// earlier attempts have left their lookups behind
 				CompletableFuture<JoinResult> unused = DefaultMemberlist.of(core).join(List.of(seeds.get(i)));
 			}
+			seeds.add("\nhangs.test");
 			seeds.add(Addresses.format(seed.localMember().address()));
 			JoinResult result = Eventually.result(DefaultMemberlist.of(core).join(seeds), "the join");
 			assertThat(result.reached()).isOne();
+			assertThat(result.failures().keySet()).noneMatch((text) -> text.contains("\n"));
 			assertThat(result.failures().get("hangs0.test")).startsWith("no answer yet");
 			hung.complete(null);
 		}

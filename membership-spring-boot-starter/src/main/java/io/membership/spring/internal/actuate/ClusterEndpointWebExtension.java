@@ -37,6 +37,9 @@ import org.springframework.core.NestedExceptionUtils;
 @EndpointWebExtension(endpoint = ClusterEndpoint.class)
 public final class ClusterEndpointWebExtension implements AopInfrastructureBean {
 
+	/** The addresses are parsed on the event loop. */
+	private static final int MAX_JOIN_ADDRESSES = 512;
+
 	private static final int STATUS_CONFLICT = 409;
 
 	private static final int STATUS_GATEWAY_TIMEOUT = 504;
@@ -122,6 +125,11 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 		return EndpointResponses.okOrBadRequest(() -> {
 			if (addresses.isEmpty()) {
 				throw new BadRequestException("At least one address to join is required.", List.of());
+			}
+			if (addresses.size() > MAX_JOIN_ADDRESSES) {
+				throw new BadRequestException(
+						"Join at most " + MAX_JOIN_ADDRESSES + " addresses at a time, not " + addresses.size() + ".",
+						List.of());
 			}
 			Cluster cluster = requireSerfCluster();
 			// An unresponsive address is reported only after its DNS lookup and the TCP

@@ -239,6 +239,15 @@ class ClusterOperationsWebTests {
 	}
 
 	@Test
+	void aJoinWithSoManyAddressesThatItWouldDelayTheEventLoopIsRefused() {
+		HttpResponse<String> most = post("actuator/cluster", "{\"addresses\": \"" + ":1,".repeat(511) + ":1\"}");
+		assertThat(most.statusCode()).isEqualTo(200);
+		HttpResponse<String> tooMany = post("actuator/cluster", "{\"addresses\": \"" + ":1,".repeat(512) + ":1\"}");
+		assertThat(tooMany.statusCode()).isEqualTo(400);
+		assertThat(tooMany.body()).contains("512", "513");
+	}
+
+	@Test
 	void healthAndInfoIncludeSerfDetails() {
 		String health = get("actuator/health").body();
 		assertThat(JsonPath.<String>read(health, "$.components.cluster.details.memberState")).isEqualTo("alive");

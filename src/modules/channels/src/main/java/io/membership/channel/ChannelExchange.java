@@ -429,11 +429,7 @@ final class ChannelExchange {
 	}
 
 	private void computeDifference(byte[] remoteDigest, BiConsumer<byte[], byte[]> then) {
-		this.stateCalls.call(remoteDigest.length, (replica) -> {
-			byte[] difference = replica.difference(remoteDigest);
-			byte[] digest = replica.digest();
-			this.channel.runOnEventLoop(() -> then.accept(digest, (difference != null) ? difference : new byte[0]));
-		}, this::exchangeSoon);
+		this.stateCalls.computeDifference(remoteDigest, then, this::exchangeSoon);
 	}
 
 	private void computeDigest(BiConsumer<byte[], byte[]> then) {

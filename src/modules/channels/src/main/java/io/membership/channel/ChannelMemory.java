@@ -13,10 +13,13 @@ final class ChannelMemory {
 
 	private final MemoryBudget.Share share;
 
+	private final long maxMessageBytes;
+
 	private final AtomicLong heldBytes = new AtomicLong();
 
 	ChannelMemory(MemoryBudget budget) {
 		this.share = budget.share(MemoryBudget.Use.STATE_CALLS);
+		this.maxMessageBytes = budget.share(MemoryBudget.Use.STREAMS).limit();
 	}
 
 	/** An unused share has room for any call, because a change can exceed a tiny one. */
@@ -46,6 +49,20 @@ final class ChannelMemory {
 			long change = bytes - this.reservedBytes.getAndSet(bytes);
 			ChannelMemory.this.heldBytes.addAndGet(change);
 			ChannelMemory.this.share.adjustUsed(change);
+		}
+
+		/**
+		 * Adds to the size if the share has room. It grows at most to that of the largest
+		 * message, so that it always fits while the other channels are idle.
+		 */
+		boolean tryGrow(long bytes) {
+			long added = Math.min(bytes, Math.max(0, ChannelMemory.this.maxMessageBytes - this.reservedBytes.get()));
+			boolean fits = added == 0 || ChannelMemory.this.share.tryReserve(added);
+			if (fits) {
+				this.reservedBytes.addAndGet(added);
+				ChannelMemory.this.heldBytes.addAndGet(added);
+			}
+			return fits;
 		}
 
 		/** Returns the memory. Idempotent. */

@@ -5,7 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
@@ -71,6 +73,8 @@ final class StateCalls {
 
 	private volatile boolean hasDigest;
 
+	private volatile int largestDifferenceBytes;
+
 	StateCalls(NodeRuntime runtime, Executor eventLoop, StateChannelConfig config, ReplicatedState state,
 			ChannelMetrics metrics, ChannelMemory memory, RunningListeners running) {
 		this.runtime = runtime;
@@ -110,6 +114,34 @@ final class StateCalls {
 			work.accept(replica);
 			reservation.release();
 		}, dropped);
+		runOrSubmit(call, bytes);
+	}
+
+	/**
+	 * Computes what a peer lacks. A small request can have a large result, so the call
+	 * first reserves the size of the largest one so far. Otherwise, replayed requests
+	 * could make all channels copy their states at the same time.
+	 * @param then receives the local digest and the difference, on the event loop
+	 * @param dropped runs instead if too much is waiting
+	 */
+	void computeDifference(byte[] remoteDigest, BiConsumer<byte[], byte[]> then, Runnable dropped) {
+		Reservation reservation = this.memory.new Reservation();
+		runOrSubmit(new Call(null, reservation, (replica) -> {
+			if (this.mailbox != null && !reservation.tryGrow(this.largestDifferenceBytes)) {
+				this.eventLoop.execute(() -> dropForLackOfMemory(reservation, dropped));
+				return;
+			}
+			byte[] difference = Objects.requireNonNullElse(replica.difference(remoteDigest), new byte[0]);
+			byte[] digest = replica.digest();
+			this.largestDifferenceBytes = Math.max(this.largestDifferenceBytes, difference.length + digest.length);
+			this.eventLoop.execute(() -> {
+				reservation.release();
+				then.accept(digest, difference);
+			});
+		}, dropped), remoteDigest.length);
+	}
+
+	private void runOrSubmit(Call call, int bytes) {
 		if (this.mailbox == null) {
 			runCall(call);
 		}
@@ -174,20 +206,25 @@ final class StateCalls {
 		if (this.memory.hasRoomFor(CALL_OVERHEAD_BYTES + bytes) || (this.mailbox == null && this.memory.isEmpty())) {
 			call.reservation().resize(CALL_OVERHEAD_BYTES + bytes);
 			submitCall(call);
-			return;
 		}
+		else {
+			dropForLackOfMemory(call.reservation(), call.onDropped());
+		}
+	}
+
+	private void dropForLackOfMemory(Reservation reservation, Runnable onDropped) {
 		if (this.dropWarningRateLimit.tryAcquire(this.runtime.nanoTime())) {
 			logger.warn(
 					"Channel {} drops messages until a later exchange, because those that wait for a state fill their share of membership.limits.memory",
 					this.channelName);
 		}
-		dropCall(call);
+		dropCall(reservation, onDropped);
 	}
 
-	private void dropCall(Call call) {
-		call.reservation().release();
+	private void dropCall(Reservation reservation, Runnable onDropped) {
+		reservation.release();
 		this.metrics.increment(Counter.OVERFLOWED);
-		call.onDropped().run();
+		onDropped.run();
 	}
 
 	private void submitCall(Call call) {
@@ -220,7 +257,7 @@ final class StateCalls {
 
 		@Override
 		public @Nullable Call dropNotification(Call call) {
-			dropCall(call);
+			dropCall(call.reservation(), call.onDropped());
 			return null;
 		}
 

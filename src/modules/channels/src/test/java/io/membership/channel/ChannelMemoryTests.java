@@ -50,6 +50,32 @@ class ChannelMemoryTests {
 	}
 
 	@Test
+	void aLargeDifferenceIsChargedWhileItIsComputedAndOnlyComputedIfItFits() {
+		List<State> states = open(BUDGET, 2);
+		State large = states.get(0);
+		large.content = new byte[SHARE * 3 / 4];
+		large.onDifference = () -> large.chargedBytes.add(used());
+		requestDifference(large);
+		this.world.advance(Duration.ofSeconds(5));
+		large.chargedBytes.clear();
+		requestDifference(large);
+		assertThat(large.chargedBytes).singleElement().matches((bytes) -> bytes >= large.content.length);
+
+		states.get(1).parts = 4000;
+		replay(states.subList(1, 2), 8);
+		requestDifference(large);
+		assertThat(large.chargedBytes).as("differences while the share is half full").hasSize(1);
+		assertThat(large.channel.metrics().count(Counter.OVERFLOWED)).isPositive();
+		this.world.awaitAsserted(() -> assertThat(used()).isZero(), Duration.ofSeconds(30));
+	}
+
+	private void requestDifference(State state) {
+		String name = state.channel.name();
+		deliver(state, new ChannelMessage.Request(name, "peer", ++this.exchange));
+		deliver(state, new ChannelMessage.Difference(name, "peer", this.exchange, false, new byte[0], new byte[0]));
+	}
+
+	@Test
 	void aFloodedChannelLeavesRoomForAnother() {
 		List<State> states = open(BUDGET, 2);
 		flood(states.subList(0, 1), 30);
@@ -232,6 +258,11 @@ class ChannelMemoryTests {
 
 		private final StateChannel channel;
 
+		private final List<Long> chargedBytes = new ArrayList<>();
+
+		private Runnable onDifference = () -> {
+		};
+
 		private State remote;
 
 		private byte[] content = new byte[1];
@@ -262,6 +293,7 @@ class ChannelMemoryTests {
 
 		@Override
 		public byte[] difference(byte[] remoteDigest) {
+			this.onDifference.run();
 			return (this.content.length > 1) ? this.content : null;
 		}
 
