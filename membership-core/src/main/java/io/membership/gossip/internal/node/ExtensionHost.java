@@ -93,20 +93,20 @@ public final class ExtensionHost {
 	}
 
 	/**
-	 * Sends a message on a stream, and calls one of the callbacks. Beyond the memory
-	 * budget for streams, it sends only one at a time to each member and fails the
+	 * Sends a message on a stream, and calls one of the callbacks. If it would exceed the
+	 * memory budget for streams, it sends only one at a time to each member and fails the
 	 * others, because an outsider can replay a request that has a large response.
 	 */
 	public void sendOnStream(InetSocketAddress to, Message.Extension message, Runnable sent,
 			Consumer<IOException> failed) {
 		NodeContext context = nodeContext();
+		int size = message.body().length + STREAM_OVERHEAD_BYTES;
 		if (this.streamsByRecipient.containsKey(to)
-				&& this.unsentBytes > context.memory().share(MemoryBudget.Use.STREAMS).limit()) {
+				&& this.unsentBytes + size > context.memory().share(MemoryBudget.Use.STREAMS).limit()) {
 			context.refusals().recordDrop(TransportDrop.BYTE_BUDGET, Addresses.format(to));
 			context.runtime().execute(() -> failed.accept(new IOException("too many messages are waiting to be sent")));
 			return;
 		}
-		int size = message.body().length + STREAM_OVERHEAD_BYTES;
 		this.unsentBytes += size;
 		this.streamsByRecipient.merge(to, 1, Integer::sum);
 		this.parts.streams.send(to, message, context.config().transport().tcpTimeout(), () -> {

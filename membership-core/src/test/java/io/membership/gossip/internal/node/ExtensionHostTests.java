@@ -36,8 +36,8 @@ class ExtensionHostTests {
 		});
 		InetSocketAddress reader = new ScriptedPeer(this.cluster, "reader").address;
 		InetSocketAddress mute = StreamPeer.mute(this.cluster).address;
-		// Two of these exceed a fifth of the memory.
-		Message.Extension message = new Message.Extension(Message.Extension.Kind.CHANNEL, new byte[500_000]);
+		// Three of these exceed a fifth of the memory.
+		Message.Extension message = new Message.Extension(Message.Extension.Kind.CHANNEL, new byte[400_000]);
 		for (int round = 1; round <= 2; round++) {
 			List<InetSocketAddress> reached = new ArrayList<>();
 			member.runtime()
