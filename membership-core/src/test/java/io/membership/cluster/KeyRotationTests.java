@@ -218,6 +218,19 @@ class KeyRotationTests {
 		assertThat(keys(late)).containsExactly(NEW);
 	}
 
+	@Test
+	void aMemberThatStillEncryptsWithTheOldKeyStopsTheRotationBeforeThatKeyIsRemoved() {
+		List<SimulatedMember> five = form(5);
+		CompletableFuture<KeyRotation> started = five.get(0).cluster().keys().rotate(NEW);
+		begun(five.get(0), Phase.VERIFY_USED);
+		five.get(4).cluster().memberlist().keyring().use(Base64.getDecoder().decode(OLD));
+		KeyRotation stopped = this.world.await(started);
+		assertThat(stopped.complete()).isFalse();
+		assertThat(stopped.phase()).isEqualTo(Phase.VERIFY_USED);
+		assertThat(stopped.notAnswered()).containsExactly("n4");
+		assertThat(five).allMatch((one) -> keys(one).contains(OLD));
+	}
+
 	/** Lets time pass until a phase's query has just been sent. */
 	private void begun(SimulatedMember from, Phase phase) {
 		long before = InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES);

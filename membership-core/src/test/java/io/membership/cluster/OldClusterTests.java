@@ -39,6 +39,18 @@ class OldClusterTests extends ClusterScenario {
 	}
 
 	@Test
+	void theUsageOfAKeyIsEstimatedForTheWholeCluster() {
+		Keyring keyring = node(0).cluster().memberlist().config().encryption().keyring();
+		List<?> keys = (List<?>) ((AtomicReference<?>) PrivateFields.get(keyring, "keys")).get();
+		((AtomicLong) PrivateFields.get(keys.get(0), "encryptions"))
+			.set(EncryptionMonitor.KEY_USAGE_WARNING_THRESHOLD / 2);
+		try (RecordedLog log = new RecordedLog(EncryptionMonitor.class.getName())) {
+			this.world.advance(Duration.ofMinutes(10));
+			assertThat(log.messagesAt(Level.WARN)).singleElement().asString().contains("rotate it");
+		}
+	}
+
+	@Test
 	void membersReturnAfterTheyWereReapedAndTheKeyHasReachedItsUsageLimit() {
 		this.simulation.network().silent(node(1).address(), true);
 		node(1).crash();

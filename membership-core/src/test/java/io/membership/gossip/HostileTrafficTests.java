@@ -124,6 +124,16 @@ class HostileTrafficTests {
 	}
 
 	@Test
+	void anIndirectPingForAnInvalidTargetIsDropped() {
+		SimulatedMember a = this.cluster.start("a");
+		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
+		evil.tell(a, new Message.IndirectPing(1, new byte[3], evil.address.getPort(), "gone", true, null, 0, "evil"));
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(evil.heard(Message.Nack.class)).isEmpty();
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.ADDRESS_NOT_ALLOWED)).isOne();
+	}
+
+	@Test
 	void aReplayedIndirectPingIsServedOnlyUpToALimitInEachProbeTimeout() {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");

@@ -158,6 +158,32 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@ParameterizedTest
+	@ValueSource(ints = { 1, 4, 7 })
+	void aRepeatedRetryRequestIsNoticedIfItsMarkerSpansTwoReads(int markerBytesInFirstRead) throws Exception {
+		try (ServerSocket seed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			Outcome outcome = this.member.exchange((InetSocketAddress) seed.getLocalSocketAddress(),
+					TestFrames.frame(1), TestNode.TIMEOUT);
+			try (Socket server = seed.accept()) {
+				byte[] sessionId = HostileInput.readSessionId(server.getInputStream());
+				OutputStream output = server.getOutputStream();
+				output.write(HostileInput.handshakeRecords(HostileInput.helloRetryRequest(sessionId, 32_000), 16_384));
+				assertThat(server.getInputStream().readNBytes(32_000)).as("the second hello").hasSize(32_000);
+				byte[] repetition = HostileInput.handshakeRecords(HostileInput.helloRetryRequest(sessionId, 0), 16_384);
+				// The marker follows the record header, the message header and the
+				// version.
+				int split = 5 + 4 + 2 + markerBytesInFirstRead;
+				int permits = this.transport.handshakePermits();
+				output.write(repetition, 0, split);
+				eventually(() -> assertThat(this.transport.handshakePermits()).isEqualTo(permits + split));
+				output.write(repetition, split, repetition.length - split);
+				server.shutdownOutput();
+				assertThat(outcome.failure()).hasMessageContaining("more than one HelloRetryRequest");
+			}
+		}
+		this.transport.awaitEverythingReturned();
+	}
+
+	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void anUnsentRecordIsChargedUntilItIsSentOrItsConnectionEnds(boolean sent) throws IOException {
 		Socket peer = this.transport.send(new byte[0]);

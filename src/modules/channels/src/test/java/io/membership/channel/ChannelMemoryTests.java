@@ -115,6 +115,15 @@ class ChannelMemoryTests {
 		assertThat(onLoop.merges).isEqualTo(3);
 	}
 
+	@Test
+	void anIdleChannelOffTheEventLoopDoesNotExceedTheShareEither() {
+		List<State> states = open(BUDGET, 12);
+		for (State state : states) {
+			flood(List.of(state), 12);
+		}
+		assertThat(used()).isBetween(SHARE - (long) DIGEST_BYTES - 1000, (long) SHARE);
+	}
+
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
 	void aMergeThatThrowsReturnsItsMemory(int failingPart) {

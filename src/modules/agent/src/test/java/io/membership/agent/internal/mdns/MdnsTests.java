@@ -16,6 +16,7 @@ import ch.qos.logback.classic.Level;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -94,6 +95,21 @@ class MdnsTests {
 			lookup.collectInstances(new DnsMessage(services, List.of()), sender, own, found);
 		}
 		assertThat(found).hasSize(512).doesNotContain(own);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "host, 10.1.0.9, 10.1.0.9", "HOST, fd00::9, fd00::9", "other, 10.1.0.9, 10.1.0.2",
+			"host, 0.0.0.0, 10.1.0.2", "host, 224.0.0.251, 10.1.0.2", "host, fe80::9, 10.1.0.2" })
+	void theSenderIsTheSeedUnlessItNamesAUsableAddressOfTheHost(String owner, String offered, String seed)
+			throws IOException {
+		DnsMessage answer = new DnsMessage(
+				List.of(new DnsMessage.Service("a._serf_hx._tcp.local", "host", 7946),
+						new DnsMessage.Service("b._serf_hx._tcp.local", "host", 0),
+						new DnsMessage.Service("c._serf_other._tcp.local", "host", 7947)),
+				List.of(new DnsMessage.Address(owner, InetAddress.getByName(offered))));
+		Set<InetSocketAddress> found = new LinkedHashSet<>();
+		new MdnsLookup("_serf_hx._tcp.local").collectInstances(answer, InetAddress.getByName("10.1.0.2"), null, found);
+		assertThat(found).containsExactly(new InetSocketAddress(seed, 7946));
 	}
 
 	@ParameterizedTest
