@@ -87,7 +87,31 @@ jobs:
           ./mvnw -B test -pl membership-core -am -Dtest=DetectorExperimentTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dmembership.detector.report=true -Dtest.jit=4
 
-  # Do the security tests notice a disabled protection?
+  # Do the security tests notice a missing check or call in a protection? The root POM defines the targets.
+  protections:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        target: [streams, packets, tls, requests, admission, queries, keys, codecs, starter, agent, channels]
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - run: >-
+          ./mvnw -B test-compile pitest:mutationCoverage@${{ matrix.target }} -Pprotections
+          -pl src/modules/agent,src/modules/channels -am -Dthreads=4
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with:
+          name: protections-${{ matrix.target }}
+          path: "**/target/mutation"
+
+  # Do they notice a protection that is wired wrongly?
   mutants:
     runs-on: ubuntu-latest
     timeout-minutes: 330
@@ -98,6 +122,8 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
+      # The mDNS tests create a network namespace.
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: src/testing/scripts/mutants.sh
 
   # Do the fast tests notice broken code?
