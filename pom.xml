@@ -729,7 +729,6 @@
 									<targetClasses>*.FramedConnection*,*.LoopRuntime*,*.PacketBufferAllocator*,*.PacketConnection*,*.PacketFrameDecoder*,*.PacketReceiver*,*.TimerQueue*</targetClasses>
 									<targetTests>*.FramedConnectionTests*,*.PacketBufferAllocatorTests*,*.PacketsByTcpTests*,*.SendBudgetTests*,*.StreamBudgetTests*,*.TimerQueueTests*,*.UnauthenticatedStreamTests*</targetTests>
 									<excludedGroups>checks,interop,slow</excludedGroups>
-									<mutationThreshold>0</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>
@@ -738,7 +737,6 @@
 									<targetClasses>*.HandshakeLimiter*,*.StreamTls*,*.TlsHandshakeHandler*,*.TrustMonitor*</targetClasses>
 									<targetTests>*.HandshakeLimiterTests*,*.StreamTlsTests*,*.TlsAdmissionTests*,*.UnauthenticatedHandshakeTests*</targetTests>
 									<excludedGroups>checks,interop,slow</excludedGroups>
-									<mutationThreshold>0</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>
@@ -746,7 +744,6 @@
 								<configuration>
 									<targetClasses>*.ExtensionHost*,*.InboundRequests*,*.PushPull*,*.SocketFailureDetector*,*.Streams*</targetClasses>
 									<targetTests>*.ExtensionHostTests*,*.PushPullTests*,*.UnauthenticatedStreamTests*</targetTests>
-									<mutationThreshold>0</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>
@@ -789,7 +786,6 @@
 									<targetClasses>*.EncryptionKeys*,*.ProtectionCheck*,*.QueryThreads*,*.SignatureCheckingTrustManager*,*.SslBundleEngines*</targetClasses>
 									<targetTests>*.ClusterPropertiesTests*,*.EncryptionKeysTests*,*.MemberTlsTests*,*.MembershipAutoConfigurationTests*,*.QueryThreadsTests*,*.SignatureCheckingTrustManagerTests*,*.SslBundleEnginesTests*</targetTests>
 									<excludedGroups>checks,interop,slow</excludedGroups>
-									<mutationThreshold>0</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>
