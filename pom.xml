@@ -750,7 +750,7 @@
 								<id>admission</id>
 								<configuration>
 									<targetClasses>*.AliveGate*,*.EncryptionMonitor*,*.MemberCapacity*,*.PingResponder*,*.Pinger*,*.TransportConfig*</targetClasses>
-									<targetTests>*.AliveGateTests*,*.EncryptionMonitorTests*,*.HostileTrafficTests*,*.JoinTests*,*.OldClusterTests*</targetTests>
+									<targetTests>*.AliveGateTests*,*.EncryptionMonitorTests*,*.HostileTrafficTests*,*.JoinTests*,*.MemoryBudgetTests*,*.OldClusterTests*</targetTests>
 									<mutationThreshold>50</mutationThreshold>
 								</configuration>
 							</execution>
@@ -758,7 +758,7 @@
 								<id>queries</id>
 								<configuration>
 									<targetClasses>*.DirectQueries*,*.LamportBuffer*,*.OutgoingQuery*,*.QueryReceiver*,*.Replies*</targetClasses>
-									<targetTests>*.DirectQueriesTests*,*.LamportBufferTests*,*.LargeAnswerTests*,*.QueryTests*</targetTests>
+									<targetTests>*.DirectQueriesTests*,*.DirectQueryTests*,*.EncryptionAttackTests*,*.LamportBufferTests*,*.LargeAnswerTests*,*.QueryTests*,*.RelayTests*</targetTests>
 									<mutationThreshold>54</mutationThreshold>
 								</configuration>
 							</execution>

@@ -306,6 +306,31 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
+	void repliesUnderInventedNamesAreLimitedToTwoForEachMemberAndSixteenMore() {
+		form(3);
+		AtomicReference<ReceivedQuery> asked = new AtomicReference<>();
+		node(1).onQuery(asked::set);
+		Answers heard = new Answers();
+		PendingQuery query = node(0).cluster()
+			.query(QueryRequest.of("load", bytes("")).withTimeout(Duration.ofSeconds(30)), heard);
+		this.world.await("the query arrives", () -> asked.get() != null, Duration.ofSeconds(5));
+		long time = asked.get().time();
+		long id = Integer.toUnsignedLong(asked.get().id());
+		for (long flags : List.of(0L, SerfMessage.QueryResponse.FLAG_ACK, SerfMessage.QueryResponse.FLAG_REFUSED)) {
+			for (int i = 0; i < 100; i++) {
+				inject(node(0), new SerfMessage.QueryResponse(time, id, flags + "-" + i / 2, flags, bytes("text")));
+			}
+		}
+		QueryResult result = finish(query.result());
+		int limit = 2 * 3 + 16;
+		assertThat(result.answers()).hasSize(limit);
+		assertThat(result.acks()).hasSize(limit);
+		assertThat(result.refusals()).hasSize(limit);
+		assertThat(List.of(heard.answers, heard.acks, heard.refusals))
+			.allSatisfy((calls) -> assertThat(calls).hasSize(limit).doesNotHaveDuplicates());
+	}
+
+	@Test
 	void aJoiningMemberLearnsTheQueryClock() {
 		form(2);
 		for (int i = 0; i < 5; i++) {

@@ -85,6 +85,24 @@ class HostileTrafficTests {
 		assertThat(a.statusOf("forged-0")).isNull();
 	}
 
+	@Test
+	void aFullTableForgetsAMemberThatHasLeftBeforeItEvictsALiveOne() {
+		SimulatedMember a = this.cluster.startMemberlist("a",
+				(config) -> Memberlists.quiet(config).withMembers((members) -> members.withMax(4)));
+		ScriptedPeer peer = new ScriptedPeer(this.cluster, "peer");
+		for (String name : List.of("oldest", "first-to-leave", "second-to-leave")) {
+			peer.tell(a, ScriptedPeer.alive(name, 1, peer.address, new byte[0], ScriptedPeer.VSN));
+		}
+		for (String name : List.of("first-to-leave", "second-to-leave")) {
+			peer.tell(a, new Message.Dead(1, name, name));
+		}
+		peer.tell(a, peer.alive(1));
+		assertThat(a.statusOf("peer")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(a.statusOf("oldest")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(a.statusOf("first-to-leave")).isNull();
+		assertThat(a.statusOf("second-to-leave")).isEqualTo(MemberStatus.LEFT);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "0, 10, INCARNATION_RESERVED", "1, 513, METADATA_TOO_LARGE" })
 	void anImplausibleAliveMessageIsNotStored(long incarnation, int metadata, GossipDrop reason) {

@@ -10,6 +10,7 @@ import io.membership.internal.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 /** Tests for {@link DirectQueries}. */
 class DirectQueriesTests {
@@ -65,6 +66,37 @@ class DirectQueriesTests {
 		assertThat(offer("b", 5, 4)).isEqualTo(Verdict.NEW);
 		assertThat(offer("a", 5, 4)).isEqualTo(Verdict.DUPLICATE);
 		assertThat(this.memory.used()).as("with two senders left").isLessThan(2000);
+	}
+
+	@Test
+	void aSenderWithAnOverlongNameGetsNoMemory() {
+		String name = "x".repeat(10_000);
+		assertThat(offer(name, 5, 0)).isEqualTo(Verdict.FULL);
+		this.queries.cacheReply(query(name, 1, 5, RUN), new byte[100]);
+		assertThat(this.queries.cachedReply(query(name, 1, 5, RUN))).isNull();
+		assertThat(this.memory.used()).isZero();
+	}
+
+	@Test
+	void aWindowIsChargedToTheBudgetAndShrinksWhenSendersAreAdded() {
+		offer("a", 0, 0);
+		long smallWindow = this.memory.used();
+		assertThat(smallWindow).isGreaterThan(500);
+		offer("a", 60_000, 0);
+		assertThat(this.memory.used()).isCloseTo(smallWindow + 60_000 / Byte.SIZE, within(16L));
+		IntStream.range(1, 32).forEach((i) -> offer("sender-" + i, 0, 0));
+		assertThat(this.memory.used()).isCloseTo(32 * smallWindow, within(500L));
+		assertThat(offer("a", 60_000, 0)).isEqualTo(Verdict.DUPLICATE);
+	}
+
+	@Test
+	void aNewSenderEvictsRepliesFromAFullCache() {
+		for (int id = 0; id < 2000; id++) {
+			offer("a", id, 0);
+			this.queries.cacheReply(query("a", 1, id, RUN), new byte[100]);
+		}
+		offer("b", 0, 0);
+		assertThat(this.memory.used()).isBetween(this.memory.limit() - 500, this.memory.limit());
 	}
 
 	@Test
