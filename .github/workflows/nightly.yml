@@ -94,7 +94,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [streams, packets, tls, requests, admission, queries, keys, codecs, starter, agent, channels]
+        target: [streams, packets, tls, requests, admission, queries, keys, codecs]
+        module: [membership-core]
+        include:
+          - { target: starter, module: membership-spring-boot-starter }
+          - { target: agent, module: src/modules/agent }
+          - { target: channels, module: src/modules/channels }
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
@@ -104,7 +109,7 @@ jobs:
           cache: maven
       - run: >-
           ./mvnw -B test-compile pitest:mutationCoverage@${{ matrix.target }} -Pprotections
-          -pl src/modules/agent,src/modules/channels -am -Dthreads=4
+          -pl ${{ matrix.module }} -am -Dthreads=4
       - uses: actions/upload-artifact@v7
         if: always()
         with:
