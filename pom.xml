@@ -743,7 +743,7 @@
 								<id>requests</id>
 								<configuration>
 									<targetClasses>*.ExtensionHost*,*.InboundRequests*,*.PushPull*,*.SocketFailureDetector*,*.Streams*</targetClasses>
-									<targetTests>*.ExtensionHostTests*,*.PushPullTests*,*.UnauthenticatedStreamTests*</targetTests>
+									<targetTests>*.AddressReuseTests*,*.ExtensionHostTests*,*.PushPullTests*,*.SocketFailureDetectorFuzzTests*,*.UnauthenticatedStreamTests*</targetTests>
 								</configuration>
 							</execution>
 							<execution>

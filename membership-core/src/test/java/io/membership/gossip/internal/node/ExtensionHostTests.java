@@ -3,6 +3,7 @@ package io.membership.gossip.internal.node;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 import io.membership.gossip.Memberlists;
@@ -12,6 +13,7 @@ import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,33 +23,53 @@ class ExtensionHostTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(12, Memberlists::quiet);
 
-	@Test
-	void unsentMessagesShareOneBudgetUntilTheyAreSentOrFailButLeaveRoomForOneToEachMember() {
-		InternalMemberlist member = InternalMemberlist.of(
-				this.cluster
-					.startMemberlist("a",
-							(config) -> config.withLimits((limits) -> limits.withMemory(4_500_000))
-								.withTransport((transport) -> transport.withCompression(false)))
-					.memberlist());
-		List<ExtensionHost> hosts = new ArrayList<>();
-		member.getOrCreateExtension(() -> (host) -> {
-			hosts.add(host);
+	private final InternalMemberlist member = InternalMemberlist.of(this.cluster
+		.startMemberlist("a",
+				(config) -> config.withLimits((limits) -> limits.withMemory(4_500_000))
+					.withTransport((transport) -> transport.withCompression(false)))
+		.memberlist());
+
+	private final List<InetSocketAddress> reached = new ArrayList<>();
+
+	private final List<InetSocketAddress> failed = new ArrayList<>();
+
+	private ExtensionHost host;
+
+	@BeforeEach
+	void createExtension() {
+		this.member.getOrCreateExtension(() -> (created) -> {
+			this.host = created;
 			return ExtensionHandler.NONE;
 		});
+	}
+
+	@Test
+	void unsentMessagesShareOneBudgetUntilTheyAreSentOrFailButLeaveRoomForOneToEachMember() {
 		InetSocketAddress reader = new ScriptedPeer(this.cluster, "reader").address;
 		InetSocketAddress mute = StreamPeer.mute(this.cluster).address;
-		// Three of these exceed a fifth of the memory.
-		Message.Extension message = new Message.Extension(Message.Extension.Kind.CHANNEL, new byte[400_000]);
 		for (int round = 1; round <= 2; round++) {
-			List<InetSocketAddress> reached = new ArrayList<>();
-			member.runtime()
-				.execute(() -> List.of(reader, reader, reader, mute, mute)
-					.forEach((to) -> hosts.get(0).sendOnStream(to, message, () -> reached.add(to), (cause) -> {
-					})));
-			this.cluster.advance(Duration.ofMinutes(1));
-			assertThat(reached).containsExactly(reader, reader);
-			assertThat(member.metrics().drops(TransportDrop.BYTE_BUDGET)).isEqualTo(round * 2);
+			// Three of these exceed a fifth of the memory.
+			sendAtOnce(400_000, List.of(reader, reader, reader, mute, mute));
+			assertThat(this.reached).containsExactly(reader, reader);
+			assertThat(this.failed).containsExactly(reader, mute, mute);
+			assertThat(this.member.metrics().drops(TransportDrop.BYTE_BUDGET)).isEqualTo(round * 2);
 		}
+	}
+
+	@Test
+	void anEmptyMessageIsChargedForItsConnection() {
+		sendAtOnce(0, Collections.nCopies(200, StreamPeer.mute(this.cluster).address));
+		assertThat(this.member.metrics().drops(TransportDrop.BYTE_BUDGET)).isEqualTo(200 - 4_500_000 / 5 / 8192);
+	}
+
+	private void sendAtOnce(int bytes, List<InetSocketAddress> recipients) {
+		this.reached.clear();
+		this.failed.clear();
+		Message.Extension message = new Message.Extension(Message.Extension.Kind.CHANNEL, new byte[bytes]);
+		this.member.runtime()
+			.execute(() -> recipients.forEach((to) -> this.host.sendOnStream(to, message, () -> this.reached.add(to),
+					(cause) -> this.failed.add(to))));
+		this.cluster.advance(Duration.ofMinutes(1));
 	}
 
 }

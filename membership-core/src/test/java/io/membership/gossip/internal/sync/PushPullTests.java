@@ -2,10 +2,14 @@ package io.membership.gossip.internal.sync;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.MemberStatus;
+import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.internal.InternalMemberlist;
@@ -16,6 +20,8 @@ import io.membership.internal.wire.MessageType;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -90,6 +96,36 @@ class PushPullTests {
 		assertThatThrownBy(() -> this.seed.exchange(this.a, false, this.seed.entry(1, MemberStatus.ALIVE)))
 			.hasMessage("no reply");
 		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(TransportDrop.BYTE_BUDGET)).isOne();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "6000, 4, 0", "4, 12000, 0", "4, 4, 12000" })
+	void anOversizedNameAddressOrMetadataCountsTowardTheMemoryBudget(int name, int address, int metadata) {
+		MemoryBudget.Share memory = InternalMemberlist.of(this.a.memberlist()).memory().share(MemoryBudget.Use.STREAMS);
+		memory.adjustUsed(memory.limit() - 10_000);
+		Message.NodeState entry = new Message.NodeState("x".repeat(name), new byte[address], 7946, new byte[metadata],
+				1, 0, ScriptedPeer.VSN);
+		assertThatThrownBy(() -> this.seed.exchange(this.a, true, entry)).hasMessage("no reply");
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().drops(TransportDrop.BYTE_BUDGET)).isOne();
+	}
+
+	@Test
+	void aStateCountsTowardTheMemoryBudgetWhileItWaitsForTheMergeDelegate() {
+		AtomicReference<MemoryBudget.Share> memory = new AtomicReference<>();
+		AtomicLong usedDuringMerge = new AtomicLong();
+		SimulatedMember b = this.cluster.startMemberlist("b", this.cluster.simulation().nextAddress(),
+				(config) -> config, Delegates.none().withMerge((members) -> {
+					usedDuringMerge.set(memory.get().used());
+					return null;
+				}));
+		memory.set(InternalMemberlist.of(b.memberlist()).memory().share(MemoryBudget.Use.STREAMS));
+		this.seed.exchange(b, true, IntStream.range(0, 100)
+			.mapToObj((i) -> new Message.NodeState("m" + i, new byte[] { 10, 9, 0, (byte) (i + 1) }, 7946,
+					new byte[500], 1, 0, ScriptedPeer.VSN))
+			.toArray(Message.NodeState[]::new));
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(usedDuringMerge).hasValueGreaterThan(100 * 500);
+		assertThat(memory.get().used()).isZero();
 	}
 
 	private void join(Message.NodeState... others) {
