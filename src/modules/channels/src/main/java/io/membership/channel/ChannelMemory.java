@@ -7,7 +7,7 @@ import io.membership.internal.runtime.MemoryBudget;
 /**
  * The memory that one channel's calls hold in the share of all channels. A channel may
  * hold only as much as is still free, so a stuck or flooded one leaves room for the
- * others. Thread-safe.
+ * others, although not always enough for a large difference. Thread-safe.
  */
 final class ChannelMemory {
 
