@@ -53,6 +53,8 @@ class HandshakeLimiterTests {
 			assertThat(this.limiter.tryAcquire(this.second, PERMITS - 2048)).isTrue();
 			assertThat(this.limiter.tryAcquire(this.first, 1)).isTrue();
 			assertThat(this.limiter.tryAcquire(this.second, 1)).isFalse();
+			this.limiter.release(new Handshake());
+			assertThat(this.limiter.tryAcquire(this.second, 1)).as("after an unrelated release").isFalse();
 			this.limiter.release(this.first);
 			assertThat(this.limiter.tryAcquire(this.second, PERMITS)).isTrue();
 		});

@@ -14,7 +14,6 @@ import java.util.List;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 
 import ch.qos.logback.classic.Level;
 import io.membership.Addresses;
@@ -130,24 +129,6 @@ class StreamTlsTests extends AllSockets {
 		member.onLoop(() -> assertThat(member.drops).isEmpty());
 	}
 
-	@Test
-	void aClientThatCancelsAfterTheServerHelloIsClosedAndNotReportedAsUntrusted() throws IOException {
-		TestNode member = node(TestTls.engines(TestCertificates.MEMBER));
-		cancelAfterServerHello(TestTls.engines(TestCertificates.RENEWED).create(member.address()), member);
-		member.onLoop(() -> assertThat(member.drops).isEmpty());
-	}
-
-	/** The member's session has a certificate before the client has proved anything. */
-	@Test
-	void aClientThatCancelsAResumptionIsNotAuthenticated() throws IOException {
-		TransportOptions options = TestTls.options(TestTls.engines(TestCertificates.MEMBER), PacketProtocol.TCP);
-		TestNode member = new TestNode(this.factory, TestTls.withStreamTimeout(Duration.ofHours(1), options)).start();
-		TlsEngines engines = TestTls.engines(TestCertificates.RENEWED);
-		assertThat(node(engines).exchange(member.address(), TestFrames.frame(1), TestNode.TIMEOUT).reply()).hasSize(5);
-		cancelAfterServerHello(engines.create(member.address()), member);
-		member.onLoop(() -> assertThat(member.drops).isEmpty());
-	}
-
 	/** The JDK omits "user_canceled" if it has not read the ClientHello yet. */
 	@ParameterizedTest
 	@ValueSource(strings = { USER_CANCELED + CLOSE_NOTIFY, CLOSE_NOTIFY })
@@ -240,29 +221,6 @@ class StreamTlsTests extends AllSockets {
 			await("the failed handshake").until(() -> !log.messages().isEmpty());
 		}
 		member.onLoop(() -> assertThat(member.drops).isEmpty());
-	}
-
-	/** Sends the alerts with the current keys, and waits until the member closes. */
-	private static void cancelAfterServerHello(SSLEngine client, TestNode member) throws IOException {
-		client.setUseClientMode(true);
-		client.beginHandshake();
-		try (Socket socket = member.connect()) {
-			sendPendingRecords(client, socket);
-			client.unwrap(ByteBuffer.wrap(HostileInput.readRecord(socket.getInputStream())),
-					ByteBuffer.allocate(client.getSession().getApplicationBufferSize()));
-			client.getDelegatedTask().run();
-			client.closeOutbound();
-			sendPendingRecords(client, socket);
-			socket.getInputStream().readAllBytes();
-		}
-	}
-
-	private static void sendPendingRecords(SSLEngine engine, Socket socket) throws IOException {
-		while (engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
-			ByteBuffer record = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
-			engine.wrap(ByteBuffer.allocate(0), record);
-			socket.getOutputStream().write(record.array(), 0, record.position());
-		}
 	}
 
 	private void expectTimeoutOfASilentClient(Duration streamTimeout) throws IOException {

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
 
 import io.membership.PacketProtocol;
 import io.membership.TlsEngines;
@@ -101,6 +102,32 @@ class TlsAdmissionTests {
 		assertThat(firstBytes(member)).containsOnly(1);
 		assertThat(member.frames).isEmpty();
 		assertThat(peer.frames).isEmpty();
+	}
+
+	@Test
+	void aSilentPeerWithAnExpiredCertificateIsRefusedAtTheEndOfItsHandshake() throws IOException {
+		Engines engines = new Engines();
+		TestNode member = node(engines, Duration.ofHours(1));
+		engines.clock.shift(PAST_EXPIRY);
+		try (SSLSocket peer = (SSLSocket) TestTls.context(TestCertificates.RENEWED)
+			.getSocketFactory()
+			.createSocket(member.address().getAddress(), member.address().getPort())) {
+			peer.startHandshake();
+			await("the refusal").until(() -> member.drops.contains(TransportDrop.TLS_REFUSED));
+		}
+	}
+
+	@Test
+	void anIdleConnectionIsClosedWhenThePeersCertificateExpires() throws IOException {
+		Engines engines = new Engines();
+		TestNode member = node(engines, Duration.ofSeconds(1));
+		TestNode peer = node(new Engines());
+		member.onFrame = (frame, reply) -> reply.sendAndKeepOpen(frame.bytes(), true);
+		CompletableFuture<Boolean> reset = new CompletableFuture<>();
+		await("an open stream").until(() -> hold(peer, member, reset));
+		engines.clock.shift(PAST_EXPIRY);
+		assertThat(result(reset, "the end of the stream")).isFalse();
+		assertThat(member.drops).contains(TransportDrop.TLS_REFUSED);
 	}
 
 	@Test

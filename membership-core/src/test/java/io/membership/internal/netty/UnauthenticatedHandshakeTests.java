@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult.HandshakeStatus;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
@@ -314,6 +315,22 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	void aClientThatCancelsAfterTheServerHelloIsClosedAndNotReportedAsUntrusted() throws IOException {
+		cancelAfterServerHello(TestTls.engines(TestCertificates.RENEWED).create(this.member.address()));
+		this.member.onLoop(() -> assertThat(this.member.drops).isEmpty());
+	}
+
+	/** The member's session has a certificate before the client has proved anything. */
+	@Test
+	void aClientThatCancelsAResumptionIsNotAuthenticated() throws IOException {
+		TlsEngines engines = TestTls.engines(TestCertificates.RENEWED);
+		TestNode client = new TestNode(this.factory, TestTls.options(engines, PacketProtocol.TCP)).start();
+		assertThat(client.exchange(this.member.address(), TestFrames.frame(1), TestNode.TIMEOUT).reply()).hasSize(5);
+		cancelAfterServerHello(engines.create(this.member.address()));
+		this.member.onLoop(() -> assertThat(this.member.drops).isEmpty());
+	}
+
+	@Test
 	@Tag("ci")
 	void handshakesThatFallSilentAreClosedWhenOthersNeedTheirPermits() throws IOException {
 		byte[] hello = HostileInput.helloWithManyAuthorities();
@@ -381,6 +398,29 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	/** Returns engines whose ClientHello has 20 KB. */
+	/** Sends the alerts with the current keys, and waits until the member closes. */
+	private void cancelAfterServerHello(SSLEngine client) throws IOException {
+		client.setUseClientMode(true);
+		client.beginHandshake();
+		try (Socket socket = this.member.connect()) {
+			sendPendingRecords(client, socket);
+			client.unwrap(ByteBuffer.wrap(HostileInput.readRecord(socket.getInputStream())),
+					ByteBuffer.allocate(client.getSession().getApplicationBufferSize()));
+			client.getDelegatedTask().run();
+			client.closeOutbound();
+			sendPendingRecords(client, socket);
+			socket.getInputStream().readAllBytes();
+		}
+	}
+
+	private static void sendPendingRecords(SSLEngine engine, Socket socket) throws IOException {
+		while (engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+			ByteBuffer record = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+			engine.wrap(ByteBuffer.allocate(0), record);
+			socket.getOutputStream().write(record.array(), 0, record.position());
+		}
+	}
+
 	private static TlsEngines enginesWithLongHellos() throws IOException {
 		TlsEngines engines = TestTls.engines(TestCertificates.RENEWED);
 		return (address) -> {

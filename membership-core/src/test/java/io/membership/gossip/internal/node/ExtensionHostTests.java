@@ -23,11 +23,12 @@ class ExtensionHostTests {
 
 	private final SimulatedCluster cluster = Memberlists.cluster(12, Memberlists::quiet);
 
-	private final InternalMemberlist member = InternalMemberlist.of(this.cluster
-		.startMemberlist("a",
-				(config) -> config.withLimits((limits) -> limits.withMemory(4_500_000))
-					.withTransport((transport) -> transport.withCompression(false)))
-		.memberlist());
+	private final InternalMemberlist member = InternalMemberlist.of(
+			this.cluster
+				.startMemberlist("a",
+						(config) -> config.withLimits((limits) -> limits.withMemory(4_500_000))
+							.withTransport((transport) -> transport.withCompression(false)))
+				.memberlist());
 
 	private final List<InetSocketAddress> reached = new ArrayList<>();
 

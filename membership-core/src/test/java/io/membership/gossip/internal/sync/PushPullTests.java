@@ -119,10 +119,11 @@ class PushPullTests {
 					return null;
 				}));
 		memory.set(InternalMemberlist.of(b.memberlist()).memory().share(MemoryBudget.Use.STREAMS));
-		this.seed.exchange(b, true, IntStream.range(0, 100)
-			.mapToObj((i) -> new Message.NodeState("m" + i, new byte[] { 10, 9, 0, (byte) (i + 1) }, 7946,
-					new byte[500], 1, 0, ScriptedPeer.VSN))
-			.toArray(Message.NodeState[]::new));
+		this.seed.exchange(b, true,
+				IntStream.range(0, 100)
+					.mapToObj((i) -> new Message.NodeState("m" + i, new byte[] { 10, 9, 0, (byte) (i + 1) }, 7946,
+							new byte[500], 1, 0, ScriptedPeer.VSN))
+					.toArray(Message.NodeState[]::new));
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(usedDuringMerge).hasValueGreaterThan(100 * 500);
 		assertThat(memory.get().used()).isZero();
