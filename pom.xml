@@ -729,14 +729,23 @@
 									<targetClasses>*.FramedConnection*,*.LoopRuntime*,*.PacketBufferAllocator*,*.PacketConnection*,*.PacketFrameDecoder*,*.PacketReceiver*,*.TimerQueue*</targetClasses>
 									<targetTests>*.FramedConnectionTests*,*.PacketBufferAllocatorTests*,*.PacketsByTcpTests*,*.SendBudgetTests*,*.StreamBudgetTests*,*.TimerQueueTests*,*.UnauthenticatedStreamTests*</targetTests>
 									<excludedGroups>checks,interop,slow</excludedGroups>
+									<mutationThreshold>61</mutationThreshold>
+								</configuration>
+							</execution>
+							<execution>
+								<id>handshakes</id>
+								<configuration>
+									<targetClasses>*.HandshakeLimiter*,*.TlsHandshakeHandler*</targetClasses>
+									<targetTests>*.HandshakeLimiterTests*,*.UnauthenticatedHandshakeTests*</targetTests>
+									<mutationThreshold>55</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>
 								<id>tls</id>
 								<configuration>
-									<targetClasses>*.HandshakeLimiter*,*.StreamTls*,*.TlsHandshakeHandler*,*.TrustMonitor*</targetClasses>
-									<targetTests>*.HandshakeLimiterTests*,*.StreamTlsTests*,*.TlsAdmissionTests*,*.UnauthenticatedHandshakeTests*</targetTests>
-									<excludedGroups>checks,interop,slow</excludedGroups>
+									<targetClasses>*.StreamTls*,*.TrustMonitor*</targetClasses>
+									<targetTests>*.StreamTlsTests*,*.TlsAdmissionTests*</targetTests>
+									<mutationThreshold>50</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>
@@ -744,6 +753,7 @@
 								<configuration>
 									<targetClasses>*.ExtensionHost*,*.InboundRequests*,*.PushPull*,*.SocketFailureDetector*,*.Streams*</targetClasses>
 									<targetTests>*.AddressReuseTests*,*.ExtensionHostTests*,*.PushPullTests*,*.SocketFailureDetectorFuzzTests*,*.UnauthenticatedStreamTests*</targetTests>
+									<mutationThreshold>37</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>
@@ -783,9 +793,19 @@
 							<execution>
 								<id>starter</id>
 								<configuration>
-									<targetClasses>*.EncryptionKeys*,*.ProtectionCheck*,*.QueryThreads*,*.SignatureCheckingTrustManager*,*.SslBundleEngines*</targetClasses>
-									<targetTests>*.ClusterPropertiesTests*,*.EncryptionKeysTests*,*.MemberTlsTests*,*.MembershipAutoConfigurationTests*,*.QueryThreadsTests*,*.SignatureCheckingTrustManagerTests*,*.SslBundleEnginesTests*</targetTests>
+									<targetClasses>*.EncryptionKeys*,*.QueryThreads*,*.SignatureCheckingTrustManager*</targetClasses>
+									<targetTests>*.ClusterPropertiesTests*,*.EncryptionKeysTests*,*.QueryThreadsTests*,*.SignatureCheckingTrustManagerTests*</targetTests>
 									<excludedGroups>checks,interop,slow</excludedGroups>
+									<mutationThreshold>76</mutationThreshold>
+								</configuration>
+							</execution>
+							<execution>
+								<id>bundles</id>
+								<configuration>
+									<targetClasses>*.ProtectionCheck*,*.SslBundleEngines*</targetClasses>
+									<targetTests>*.MemberTlsTests*,*.MembershipAutoConfigurationTests*,*.SignatureCheckingTrustManagerTests*,*.SslBundleEnginesTests*</targetTests>
+									<excludedGroups>checks,interop,slow</excludedGroups>
+									<mutationThreshold>60</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>

@@ -94,10 +94,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        target: [streams, packets, tls, requests, admission, queries, keys, codecs]
+        target: [streams, packets, handshakes, tls, requests, admission, queries, keys, codecs]
         module: [membership-core]
         include:
           - { target: starter, module: membership-spring-boot-starter }
+          - { target: bundles, module: membership-spring-boot-starter }
           - { target: agent, module: src/modules/agent }
           - { target: channels, module: src/modules/channels }
     steps:

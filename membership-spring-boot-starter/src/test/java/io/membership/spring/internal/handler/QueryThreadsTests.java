@@ -70,6 +70,17 @@ class QueryThreadsTests {
 	}
 
 	@Test
+	void callsAreRejectedOnceThoseInProgressExceedAQuarterOfTheMemoryLimit() {
+		DispatchedQuery query = query(Duration.ofHours(1));
+		given(query.size()).willReturn(101);
+		given(query.memoryLimit()).willReturn(400L);
+		CompletableFuture<CompletionStage<?>> handled = new CompletableFuture<>();
+		submit(() -> handled, query).join();
+		assertThat(submit(() -> HANDLED, query).getNow("accepted")).asString().contains("membership.limits.memory");
+		handled.complete(QueryThreads.NO_REPLY);
+	}
+
+	@Test
 	void aCallCountsAgainstTheMemoryLimitUntilItCompletes() {
 		DispatchedQuery query = query(Duration.ofHours(1));
 		given(query.size()).willReturn(1);
