@@ -805,7 +805,7 @@
 									<targetClasses>*.ProtectionCheck*,*.SslBundleEngines*</targetClasses>
 									<targetTests>*.MemberTlsTests*,*.MembershipAutoConfigurationTests*,*.SignatureCheckingTrustManagerTests*,*.SslBundleEnginesTests*</targetTests>
 									<excludedGroups>checks,interop,slow</excludedGroups>
-									<mutationThreshold>60</mutationThreshold>
+									<mutationThreshold>84</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>

@@ -2,16 +2,22 @@ package io.membership.spring.autoconfigure;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 
+import javax.net.ssl.SSLEngine;
+
+import io.membership.ConfigException;
 import io.membership.TlsEngines;
 import io.membership.spring.internal.properties.SslProperties;
 import io.membership.testing.TestCertificates;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
@@ -23,8 +29,9 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** Which reloads start a new generation, and so close all connections. */
+/** Tests for {@link SslBundleEngines}. A new generation closes all connections. */
 class SslBundleEnginesTests {
 
 	private final SslStoreBundle stores;
@@ -70,6 +77,24 @@ class SslBundleEnginesTests {
 		this.bundles.updateBundle("members", custom);
 		this.bundles.updateBundle("members", custom);
 		assertThat(this.engines.generation()).isEqualTo(2);
+	}
+
+	@Test
+	void anEngineEnablesOnlyTheProtocolsAndCiphersOfTheBundle() {
+		this.bundles.updateBundle("members", SslBundle.of(this.stores, null,
+				SslOptions.of(new String[] { "TLS_AES_256_GCM_SHA384" }, new String[] { "TLSv1.3" })));
+		SSLEngine engine = this.engines.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946));
+		assertThat(engine.getEnabledProtocols()).containsExactly("TLSv1.3");
+		assertThat(engine.getEnabledCipherSuites()).containsExactly("TLS_AES_256_GCM_SHA384");
+	}
+
+	@Test
+	void aCheckOfThePeerWithoutABundleIsAnErrorAndNotPlaintext() {
+		ObjectProvider<SslBundles> none = new StaticListableBeanFactory().getBeanProvider(SslBundles.class);
+		assertThatExceptionOfType(ConfigException.class)
+			.isThrownBy(() -> SslBundleEngines.of(new SslProperties(null, "members", false), none));
+		assertThatExceptionOfType(ConfigException.class)
+			.isThrownBy(() -> SslBundleEngines.of(new SslProperties(null, null, true), none));
 	}
 
 	static TlsEngines createEngines(SslBundles bundles) {
