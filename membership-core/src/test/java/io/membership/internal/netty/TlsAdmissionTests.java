@@ -114,6 +114,8 @@ class TlsAdmissionTests {
 			.createSocket(member.address().getAddress(), member.address().getPort())) {
 			peer.startHandshake();
 			await("the refusal").until(() -> member.drops.contains(TransportDrop.TLS_REFUSED));
+			// a refusal by the periodic check would have read the generation again
+			assertThat(engines.generationReads).hasValue(1);
 		}
 	}
 
@@ -256,6 +258,8 @@ class TlsAdmissionTests {
 
 		private final AtomicLong generation = new AtomicLong();
 
+		private final AtomicLong generationReads = new AtomicLong();
+
 		private volatile SSLContext context;
 
 		private volatile Instant expiry = Instant.EPOCH;
@@ -276,6 +280,7 @@ class TlsAdmissionTests {
 
 		@Override
 		public long generation() {
+			this.generationReads.incrementAndGet();
 			return this.generation.get();
 		}
 

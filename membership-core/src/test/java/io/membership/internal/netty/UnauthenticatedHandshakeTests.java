@@ -397,7 +397,6 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 		return socket;
 	}
 
-	/** Returns engines whose ClientHello has 20 KB. */
 	/** Sends the alerts with the current keys, and waits until the member closes. */
 	private void cancelAfterServerHello(SSLEngine client) throws IOException {
 		client.setUseClientMode(true);
@@ -421,6 +420,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 		}
 	}
 
+	/** Returns engines whose ClientHello has 20 KB. */
 	private static TlsEngines enginesWithLongHellos() throws IOException {
 		TlsEngines engines = TestTls.engines(TestCertificates.RENEWED);
 		return (address) -> {

@@ -72,10 +72,12 @@ class QueryThreadsTests {
 	@Test
 	void callsAreRejectedOnceThoseInProgressExceedAQuarterOfTheMemoryLimit() {
 		DispatchedQuery query = query(Duration.ofHours(1));
-		given(query.size()).willReturn(101);
-		given(query.memoryLimit()).willReturn(400L);
+		given(query.size()).willReturn(1);
+		given(query.memoryLimit()).willReturn(40L);
 		CompletableFuture<CompletionStage<?>> handled = new CompletableFuture<>();
-		submit(() -> handled, query).join();
+		for (int bytesInProgress = 0; bytesInProgress <= 10; bytesInProgress++) {
+			assertThat(submit(new Object(), () -> handled, query).join()).isInstanceOf(Thread.class);
+		}
 		assertThat(submit(() -> HANDLED, query).getNow("accepted")).asString().contains("membership.limits.memory");
 		handled.complete(QueryThreads.NO_REPLY);
 	}
@@ -150,8 +152,13 @@ class QueryThreadsTests {
 
 	private CompletableFuture<Object> submit(Supplier<CompletionStage<CompletionStage<?>>> handler,
 			DispatchedQuery query) {
+		return submit(this, handler, query);
+	}
+
+	private CompletableFuture<Object> submit(Object bulkhead, Supplier<CompletionStage<CompletionStage<?>>> handler,
+			DispatchedQuery query) {
 		CompletableFuture<Object> outcome = new CompletableFuture<>();
-		this.threads.submit(this, query, () -> {
+		this.threads.submit(bulkhead, query, () -> {
 			outcome.complete(Thread.currentThread());
 			return handler.get();
 		}, outcome::complete);
