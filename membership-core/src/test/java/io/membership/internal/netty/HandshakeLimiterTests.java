@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;
@@ -78,9 +79,30 @@ class HandshakeLimiterTests {
 		});
 	}
 
+	@Test
+	@Tag("ci")
+	void aStallThatEndsInTimeClosesNoHandshake() {
+		HandshakeLimiter stalled = new HandshakeLimiter((LoopRuntime) this.node.transport.runtime(), Runnable::run,
+				PERMITS);
+		Handshake silent = new Handshake();
+		this.node.onLoop(() -> {
+			assertThat(this.limiter.tryAcquire(this.first, PERMITS / 2)).isTrue();
+			assertThat(this.limiter.tryAcquire(this.second, 1)).isFalse();
+			this.limiter.release(this.first);
+			assertThat(this.limiter.tryAcquire(this.second, 1)).isTrue();
+			// timers run in order, so this later stall shows when the timeout has passed
+			stalled.tryAcquire(silent, PERMITS / 2);
+			stalled.tryAcquire(new Handshake(), 1);
+		});
+		await("the stall timeout").until(() -> silent.closedAsStalled);
+		assertThat(this.second.closedAsStalled).isFalse();
+	}
+
 	private static final class Handshake implements HandshakeLimiter.Handshake {
 
 		private final AtomicInteger resumptions = new AtomicInteger();
+
+		private volatile boolean closedAsStalled;
 
 		@Override
 		public void resume() {
@@ -89,6 +111,7 @@ class HandshakeLimiterTests {
 
 		@Override
 		public void closeAsStalled() {
+			this.closedAsStalled = true;
 		}
 
 	}
