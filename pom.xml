@@ -735,9 +735,10 @@
 							<execution>
 								<id>handshakes</id>
 								<configuration>
-									<targetClasses>*.HandshakeLimiter*,*.TlsHandshakeHandler*</targetClasses>
+									<targetClasses>*.HandshakeLimiter*,*QuietSslHandler,*.TlsHandshakeHandler*</targetClasses>
 									<targetTests>*.HandshakeLimiterTests*,*.UnauthenticatedHandshakeTests*</targetTests>
-									<mutationThreshold>55</mutationThreshold>
+									<excludedGroups>checks,interop,slow</excludedGroups>
+									<mutationThreshold>61</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>
@@ -753,7 +754,7 @@
 								<configuration>
 									<targetClasses>*.ExtensionHost*,*.InboundRequests*,*.PushPull*,*.SocketFailureDetector*,*.Streams*</targetClasses>
 									<targetTests>*.AddressReuseTests*,*.ExtensionHostTests*,*.PushPullTests*,*.SocketFailureDetectorFuzzTests*,*.UnauthenticatedStreamTests*</targetTests>
-									<mutationThreshold>37</mutationThreshold>
+									<mutationThreshold>42</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>
@@ -761,7 +762,7 @@
 								<configuration>
 									<targetClasses>*.AliveGate*,*.EncryptionMonitor*,*.MemberCapacity*,*.PingResponder*,*.Pinger*,*.TransportConfig*</targetClasses>
 									<targetTests>*.AliveGateTests*,*.EncryptionMonitorTests*,*.HostileTrafficTests*,*.JoinTests*,*.MemoryBudgetTests*,*.OldClusterTests*</targetTests>
-									<mutationThreshold>50</mutationThreshold>
+									<mutationThreshold>55</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>
@@ -769,7 +770,7 @@
 								<configuration>
 									<targetClasses>*.DirectQueries*,*.LamportBuffer*,*.OutgoingQuery*,*.QueryReceiver*,*.Replies*</targetClasses>
 									<targetTests>*.DirectQueriesTests*,*.DirectQueryTests*,*.EncryptionAttackTests*,*.LamportBufferTests*,*.LargeAnswerTests*,*.QueryTests*,*.RelayTests*</targetTests>
-									<mutationThreshold>54</mutationThreshold>
+									<mutationThreshold>76</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>
