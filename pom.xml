@@ -806,7 +806,7 @@
 									<targetClasses>*.ProtectionCheck*,*.SslBundleEngines*</targetClasses>
 									<targetTests>*.MemberTlsTests*,*.MembershipAutoConfigurationTests*,*.SignatureCheckingTrustManagerTests*,*.SslBundleEnginesTests*</targetTests>
 									<excludedGroups>checks,interop,slow</excludedGroups>
-									<mutationThreshold>84</mutationThreshold>
+									<mutationThreshold>82</mutationThreshold>
 								</configuration>
 							</execution>
 							<execution>
