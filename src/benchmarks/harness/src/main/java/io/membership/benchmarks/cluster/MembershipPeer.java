@@ -15,8 +15,13 @@ import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.internal.netty.NettyTransportFactory;
 
-/** This library. All members share one event loop. */
+/**
+ * This library. Each member has its own event loop and worker threads, as it does in an
+ * application. In a larger process, all members share them.
+ */
 final class MembershipPeer implements Peer {
+
+	private static final int MAX_DEDICATED_LOOPS = 30;
 
 	private final ClusterOptions options;
 
@@ -26,7 +31,9 @@ final class MembershipPeer implements Peer {
 
 	MembershipPeer(ClusterOptions options) {
 		this.options = options;
-		this.transports = new CountingTransports(new NettyTransportFactory(1));
+		int membersInProcess = options.hosted.isEmpty() ? options.n : options.hosted.size();
+		this.transports = new CountingTransports((membersInProcess <= MAX_DEDICATED_LOOPS)
+				? (transport) -> new NettyTransportFactory().bind(transport) : new NettyTransportFactory());
 	}
 
 	@Override
