@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
+import io.membership.ClusterMember;
 import io.membership.Subscription;
 import io.membership.channel.Channels;
 import io.membership.gossip.Membership;
@@ -52,7 +52,7 @@ public final class Coordination {
 						InternalMembership.of(membership).memberlist().metrics().listenerMetrics().running()),
 				(work) -> InternalMembership.of(membership).runtime().blockingExecutor().execute(work),
 				() -> InternalMembership.of(membership).runtime().nanoTime());
-		this.owners = new Owners(membership, this.quorum, this.jobRegistry, this::membersWithoutQuorum,
+		this.owners = new Owners(membership, this.quorum, this::candidates,
 				this.subscribers, Map.of());
 	}
 
@@ -159,9 +159,10 @@ public final class Coordination {
 		return this.subscribers.add(listener.getClass().getName(), listener, true);
 	}
 
-	private Set<String> membersWithoutQuorum() {
+	private List<ClusterMember> candidates() {
+		this.jobRegistry.enableMemberReports();
 		Poller current = this.memberListPoller;
-		return (current != null) ? current.membersWithoutQuorum() : Set.of();
+		return (current != null) ? current.candidates() : List.of();
 	}
 
 	private QuorumStatus quorumStatus() {

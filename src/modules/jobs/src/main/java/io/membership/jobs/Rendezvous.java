@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -21,8 +20,6 @@ final class Rendezvous {
 
 	private final List<ClusterMember> knownMembers;
 
-	private final Set<String> excludedNames;
-
 	/**
 	 * Sorted by name, which breaks ties. Wrapped in {@link Optional} in advance, so that
 	 * lookups do not allocate.
@@ -36,37 +33,34 @@ final class Rendezvous {
 	 * leaving member hands its keys over.
 	 * @param knownMembers all known members
 	 * @param tags tags that an owner must have
-	 * @param excludedNames names of members that own nothing
 	 */
-	Rendezvous(List<ClusterMember> knownMembers, Map<String, String> tags, Set<String> excludedNames) {
-		this(knownMembers, excludedNames,
-				(member) -> isEligible(member, tags) && !excludedNames.contains(member.name()));
+	Rendezvous(List<ClusterMember> knownMembers, Map<String, String> tags) {
+		this(knownMembers, (member) -> isEligible(member, tags));
 	}
 
-	private Rendezvous(List<ClusterMember> knownMembers, Set<String> excludedNames, Predicate<ClusterMember> filter) {
+	private Rendezvous(List<ClusterMember> knownMembers, Predicate<ClusterMember> filter) {
 		List<ClusterMember> eligible = knownMembers.stream()
 			.filter(filter)
 			.sorted(Comparator.comparing(ClusterMember::name))
 			.toList();
 		this.knownMembers = knownMembers;
-		this.excludedNames = excludedNames;
 		this.candidates = eligible.stream().map(Optional::of).toList();
 		this.nameHashes = eligible.stream().mapToLong((member) -> StableHash.of(member.name())).toArray();
 	}
 
 	/** Assigns keys to the given members, whatever their status. */
 	static Rendezvous among(List<ClusterMember> candidates) {
-		return new Rendezvous(candidates, Set.of(), (member) -> true);
+		return new Rendezvous(candidates, (member) -> true);
 	}
 
 	private static boolean isEligible(ClusterMember member, Map<String, String> tags) {
 		return member.status().isEligibleForWork() && member.tags().entrySet().containsAll(tags.entrySet());
 	}
 
-	/** Returns whether this was built from these very objects. */
+	/** Returns whether this was built from this very list. */
 	@SuppressWarnings("ReferenceEquality")
-	boolean isBuiltFrom(List<ClusterMember> members, Set<String> names) {
-		return this.knownMembers == members && this.excludedNames == names;
+	boolean isBuiltFrom(List<ClusterMember> members) {
+		return this.knownMembers == members;
 	}
 
 	/** Returns the members that can own a key, sorted by name. */

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
@@ -37,7 +36,7 @@ class RendezvousTests {
 	@Test
 	@Tag("slow")
 	void findingAnOwnerDoesNotAllocate() {
-		Rendezvous assignment = new Rendezvous(members(1000), Map.of(), Set.of());
+		Rendezvous assignment = new Rendezvous(members(1000), Map.of());
 		assertThat(Allocations.of(() -> {
 			for (int i = 0; i < 10_000; i++) {
 				assignment.owner("billing");
@@ -70,13 +69,13 @@ class RendezvousTests {
 	@Test
 	void theOrderOfTheMembersDoesNotMatterAndTheNextOwnerIsTheSecondChoice() {
 		List<ClusterMember> members = new ArrayList<>(members(5));
-		List<ClusterMember> choice = new Rendezvous(members, Map.of(), Set.of()).owners("billing", 3);
+		List<ClusterMember> choice = new Rendezvous(members, Map.of()).owners("billing", 3);
 		assertThat(choice).hasSize(3).doesNotHaveDuplicates();
 		Collections.reverse(members);
-		assertThat(new Rendezvous(members, Map.of(), Set.of()).owners("billing", 3)).isEqualTo(choice);
+		assertThat(new Rendezvous(members, Map.of()).owners("billing", 3)).isEqualTo(choice);
 		members.remove(choice.get(0));
 		assertThat(owner("billing", members)).isEqualTo(choice.get(1).name());
-		assertThat(new Rendezvous(members, Map.of(), Set.of()).owners("billing", 9)).hasSize(4);
+		assertThat(new Rendezvous(members, Map.of()).owners("billing", 9)).hasSize(4);
 	}
 
 	@Test
@@ -85,14 +84,14 @@ class RendezvousTests {
 				member("failed", MemberStatus.FAILED, Map.of("role", "worker")),
 				member("web", MemberStatus.ALIVE, Map.of("role", "web")),
 				member("worker", MemberStatus.ALIVE, Map.of("role", "worker", "zone", "a")));
-		assertThat(new Rendezvous(members, Map.of("role", "worker"), Set.of()).owners("billing", 9))
+		assertThat(new Rendezvous(members, Map.of("role", "worker")).owners("billing", 9))
 			.extracting(ClusterMember::name)
 			.containsExactly("worker");
-		assertThat(new Rendezvous(members, Map.of("role", "cleaner"), Set.of()).owners("billing", 9)).isEmpty();
+		assertThat(new Rendezvous(members, Map.of("role", "cleaner")).owners("billing", 9)).isEmpty();
 	}
 
 	private static String owner(String key, List<ClusterMember> members) {
-		return new Rendezvous(members, Map.of(), Set.of()).owner(key).orElseThrow().name();
+		return new Rendezvous(members, Map.of()).owner(key).orElseThrow().name();
 	}
 
 	private static List<ClusterMember> members(int count) {
