@@ -97,6 +97,11 @@ final class MemberReports implements ReplicatedState {
 		return current ? report : null;
 	}
 
+	/** Returns the hashes of the jobs in this member's latest report. */
+	Set<Long> localJobs() {
+		return (this.localReport != null) ? this.localReport.runningByJobHash().keySet() : Set.of();
+	}
+
 	/** Returns the names of the members that report that they have no quorum. */
 	Set<String> membersWithoutQuorum(List<ClusterMember> listed) {
 		return listed.stream().filter((member) -> {

@@ -32,6 +32,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
 /**
  * Auto-configuration for {@link OnOwner}, {@link Owners} and the {@link Quorum}.
@@ -84,6 +85,15 @@ public final class MembershipJobsAutoConfiguration {
 	@Bean
 	static GuardPostProcessor membershipOnOwnerGuard(ApplicationContext context, ObjectProvider<JobsRuntime> runtimes) {
 		return new GuardPostProcessor(context, runtimes::getObject);
+	}
+
+	/**
+	 * Unlike the guard, this has no order, so it follows the application's configurers,
+	 * which may be slow.
+	 */
+	@Bean
+	SchedulingConfigurer membershipOnOwnerConfigurer(GuardPostProcessor guard) {
+		return guard::configureTasks;
 	}
 
 	@Bean

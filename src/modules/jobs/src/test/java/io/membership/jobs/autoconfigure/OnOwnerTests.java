@@ -10,10 +10,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
+import io.membership.jobs.Coordination;
+import io.membership.jobs.Job;
 import io.membership.jobs.OnOwner;
 import io.membership.jobs.Owners;
 import io.membership.jobs.Quorum;
 import io.membership.jobs.event.OwnersChangedEvent;
+import io.membership.jobs.internal.JobsRuntime;
 import io.membership.jobs.internal.actuate.JobsEndpointContributor.JobDescriptor;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.LocalNode;
@@ -24,6 +27,7 @@ import io.membership.testing.OptionalDependencyUser;
 import io.membership.testing.Ports;
 import io.membership.testing.RequiresGoMemberlist;
 import io.membership.testing.TestApplications;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +49,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -88,6 +94,27 @@ class OnOwnerTests {
 		await("the work of the member that is left").until(() -> alone.runs() > before);
 		await("the events").until(() -> alone.heard().lastIndexOf("[one]") > alone.heard().indexOf("[one, two]"));
 		assertThat(alone.heard()).containsSubsequence("[one]", "[one, two]", "[one]");
+	}
+
+	@Test
+	void aLoneInstanceThatStartsSlowlyDoesNotSkipItsFirstRun() {
+		ConfigurableApplicationContext context = this.applications.withSources(SlowConfigurer.class).start("one");
+		FunctionCounter skipped = runs(context, "skipped");
+		FunctionCounter started = runs(context, "started");
+		await("the first trigger").until(() -> started.count() + skipped.count() > 0);
+		assertThat(started.count()).isOne();
+		assertThat(skipped.count()).isZero();
+	}
+
+	@Test
+	void aMemberIsNoCandidateWhileTheApplicationConfiguresItsScheduling() {
+		ConfigurableApplicationContext context = this.applications.withSources(SlowConfigurer.class).start("one");
+		assertThat(context.getBean(SlowConfigurer.class).jobsWhileConfiguring()).isEmpty();
+		assertThat(jobs(context)).containsExactly(new JobDescriptor("billing", "one"));
+	}
+
+	private static FunctionCounter runs(ConfigurableApplicationContext context, String outcome) {
+		return context.getBean(MeterRegistry.class).get("membership.job.runs").tag("outcome", outcome).functionCounter();
 	}
 
 	@Test
@@ -243,6 +270,37 @@ class OnOwnerTests {
 		@OnOwner("billing")
 		@Scheduled(initialDelayString = "365d", fixedRateString = "365d")
 		final void bill() {
+		}
+
+	}
+
+	/** Delays the first trigger until the member has polled the cluster. */
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@EnableScheduling
+	static class SlowConfigurer implements SchedulingConfigurer {
+
+		private final Coordination coordination;
+
+		private List<Job> jobsWhileConfiguring;
+
+		SlowConfigurer(JobsRuntime runtime) {
+			this.coordination = runtime.coordination();
+		}
+
+		List<Job> jobsWhileConfiguring() {
+			return this.jobsWhileConfiguring;
+		}
+
+		@Override
+		public void configureTasks(ScheduledTaskRegistrar registrar) {
+			await("the quorum").until(this.coordination.quorum()::isPresent);
+			this.jobsWhileConfiguring = this.coordination.jobs();
+		}
+
+		@OnOwner(value = "billing", skipIfMissed = true)
+		@Scheduled(fixedRateString = "1h")
+		void bill() {
 		}
 
 	}

@@ -27,6 +27,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,6 +58,7 @@ final class Instance {
 		scheduling.postProcessAfterInitialization(guard.postProcessAfterInitialization(new Billing(), "billing"),
 				"billing");
 		guard.afterSingletonsInstantiated();
+		guard.configureTasks(new ScheduledTaskRegistrar());
 		List.of(new ClusterMeters(node, Tags.empty()),
 				new TopicMeters(InternalChannels.of(Channels.of(member.cluster())).metrics(), Tags.empty()),
 				new JobMeters(this.coordination.quorum(), guard, Tags.empty()))

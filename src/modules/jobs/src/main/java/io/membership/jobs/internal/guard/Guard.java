@@ -121,6 +121,11 @@ final class Guard implements MethodInterceptor {
 		return this.keysByMethod.computeIfAbsent(method, this.keyResolver);
 	}
 
+	/** Starts to replicate the latest runs, without making this member a candidate. */
+	void fetchLastRuns(Method method) {
+		this.runtime.get().coordination().lastRun(keyOf(method));
+	}
+
 	/** Returns the job of a method, and makes this member a candidate for it. */
 	GuardedJob getOrRegisterJob(Method method) {
 		GuardedJob job = this.jobsByKey.get(keyOf(method));

@@ -38,7 +38,6 @@ import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
-import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
@@ -55,7 +54,7 @@ import org.springframework.util.StringValueResolver;
  * shutdown, it waits for running calls before the member leaves.
  */
 public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
-		implements SmartInitializingSingleton, SchedulingConfigurer, SmartLifecycle, DisposableBean {
+		implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(GuardPostProcessor.class);
 
@@ -81,7 +80,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	 * Creates the post-processor.
 	 * @param context the context of the beans
 	 * @param runtime supplies the local member and its {@code Coordination}; not called
-	 * until a job is registered, after all singletons have been created
+	 * until all singletons have been created
 	 */
 	public GuardPostProcessor(ApplicationContext context, Supplier<JobsRuntime> runtime) {
 		this.context = context;
@@ -239,7 +238,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	}
 
 	/**
-	 * Before the member starts, makes it a candidate for the jobs that it will run. Also
+	 * Before the member starts, prepares the jobs that it will run. Also
 	 * validates lazy beans, and schedules whose expressions can be evaluated only now.
 	 */
 	@Override
@@ -248,17 +247,18 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		methods.addAll(new HandlerMethods(beanFactory(), List.of(OnOwner.class)).findAnnotatedMethods());
 		methods.forEach((method) -> JobMethods.validate(method, method.getDeclaringClass(), null,
 				ifScheduling(new EmbeddedValueResolver(beanFactory()))));
-		methods.forEach(this::registerScheduledJob);
+		methods.forEach(this::prepareJob);
 	}
 
 	/**
-	 * Makes this member a candidate if the method is scheduled. Fails if only some
-	 * methods of a key are, because no member would run the others while this one owns
-	 * the key.
+	 * If the method is scheduled, fetches its latest runs as early as possible, because
+	 * the members that know them may stop during a slow startup. Fails if only some
+	 * methods of a key are scheduled, because no member would run the others while this
+	 * one owns the key.
 	 */
-	private void registerScheduledJob(Method method) {
+	private void prepareJob(Method method) {
 		if (hasTask(method)) {
-			this.guard.getOrRegisterJob(method);
+			this.guard.fetchLastRuns(method);
 			return;
 		}
 		String key = this.guard.keyOf(method);
@@ -283,8 +283,12 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		this.guard.interruptCalls();
 	}
 
-	/** Called before the first trigger, when all other advice has been added. */
-	@Override
+	/**
+	 * Makes this member a candidate for its jobs. If that happened any earlier, a slow
+	 * startup would take them from members that can run them. Called just before the
+	 * first trigger, when all other advice has been added.
+	 * @param registrar is about to schedule the tasks
+	 */
 	public void configureTasks(ScheduledTaskRegistrar registrar) {
 		this.guard.setTaskRegistrar(registrar);
 		this.actionsBeforeScheduling.forEach(Runnable::run);

@@ -46,6 +46,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -288,6 +289,8 @@ class GuardTests {
 	private void start(Class<?>... beans) {
 		this.context.registerBean(GuardPostProcessor.class,
 				() -> new GuardPostProcessor(this.context, () -> this.ownership.runtime));
+		this.context.registerBean(SchedulingConfigurer.class,
+				() -> this.context.getBean(GuardPostProcessor.class)::configureTasks);
 		this.context.registerBean(Probe.class, () -> this.probe);
 		this.context.register(beans);
 		this.context.refresh();

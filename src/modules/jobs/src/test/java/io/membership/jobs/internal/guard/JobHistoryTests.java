@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.gossip.internal.InternalMembership;
@@ -127,7 +128,7 @@ class JobHistoryTests {
 			advance(0, 3);
 		}
 		List<Runnable> episodes = List.of(this::deploy, this::stepClock, this::partition, this::addUnreachable,
-				this::pause);
+				this::pause, this::replaceSlowly);
 		for (int i = 0; i < 4; i++) {
 			advance(5, 30);
 			episodes.get(this.random.nextInt(episodes.size())).run();
@@ -193,7 +194,30 @@ class JobHistoryTests {
 		startInstance(true);
 	}
 
+	/** Replaces an instance with one that is slow to start, or fails to. */
+	private void replaceSlowly() {
+		running().get(0).member.stop();
+		Instance newcomer = startMember(true);
+		advance(0, 60);
+		switch (this.random.nextInt(4)) {
+			case 0 -> newcomer.member.stop();
+			case 1 -> newcomer.member.crash();
+			default -> this.schedules.forEach(newcomer::addJob);
+		}
+		note(newcomer + (newcomer.member.isRunning() ? " schedules its jobs" : " fails to start"));
+		if (!newcomer.member.isRunning()) {
+			startInstance(true);
+		}
+	}
+
 	private Instance startInstance(boolean reachable) {
+		Instance instance = startMember(reachable);
+		this.schedules.forEach(instance::addJob);
+		return instance;
+	}
+
+	/** Starts an instance up to the point at which it has joined, but has no jobs yet. */
+	private Instance startMember(boolean reachable) {
 		List<String> seeds = this.agents.isEmpty()
 				? running().stream().map((instance) -> instance.member.joinAddress()).toList()
 				: List.of(this.agents.get(0).joinAddress());
@@ -204,7 +228,8 @@ class JobHistoryTests {
 		this.coordinations.start(List.of(member));
 		Instance instance = new Instance(member);
 		this.instances.add(instance);
-		this.schedules.forEach(instance::addJob);
+		// As the guard does before the member starts
+		this.coordinations.of(member).lastRun("daily");
 		note("start " + instance + " in version " + this.version + (reachable ? "" : ", unreachable"));
 		return instance;
 	}
@@ -226,7 +251,8 @@ class JobHistoryTests {
 			.filter((same) -> same.stream().noneMatch(Run::couldBeReported))
 			.count();
 		long skipped = this.instances.stream()
-			.mapToLong((instance) -> instance.jobs.get(job).runCount(Outcome.SKIPPED))
+			.flatMap((instance) -> Stream.ofNullable(instance.jobs.get(job)))
+			.mapToLong((guarded) -> guarded.runCount(Outcome.SKIPPED))
 			.sum();
 		assertThat(skipped).as("skipped runs of %s, which has missed %s in %s", job, missed, this.history)
 			.isBetween((long) missed.size(), missed.size() + unreported);

@@ -1,0 +1,218 @@
+package io.membership.jobs.internal.guard;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+import io.membership.jobs.Coordination;
+import io.membership.jobs.Job;
+import io.membership.jobs.OnOwner;
+import io.membership.jobs.QuorumConfig;
+import io.membership.jobs.internal.JobsRuntime;
+import io.membership.simulation.LinkConditions;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.spring.internal.LocalNode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Jobs while an instance has joined, but has not started its scheduler. In virtual time. */
+class SlowStartJobTests {
+
+	private static final List<String> KEYS = List.of("billing", "cleanup", "export", "import");
+
+	private static final Duration STEP = Duration.ofMillis(50);
+
+	private final SimulatedCluster cluster = SimulatedCluster.of(0).seed(1).start();
+
+	private final List<Instance> instances = new ArrayList<>();
+
+	@AfterEach
+	void close() {
+		this.instances.forEach((instance) -> instance.guard.destroy());
+	}
+
+	@Test
+	void jobsStayWithTheHealthyInstanceUntilTheNewOneSchedulesThem() {
+		Instance healthy = startHealthy();
+		Instance slow = new Instance(join("slow", healthy));
+		assertRunsAllJobs(healthy, Duration.ofMinutes(5));
+		slow.startScheduling();
+		assertThatSomeJobsMoveTo(slow);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aStartThatFailsStopsNoJob(boolean hostIsLost) {
+		Instance healthy = startHealthy();
+		Instance failing = new Instance(join("slow", healthy));
+		assertRunsAllJobs(healthy, Duration.ofSeconds(5));
+		if (hostIsLost) {
+			this.cluster.partition(failing.member);
+		}
+		else {
+			failing.member.cluster().leave();
+		}
+		assertRunsAllJobs(healthy, Duration.ofMinutes(1));
+	}
+
+	@Test
+	void aLoneInstanceRunsItsJobsAsSoonAsItSchedulesThem() {
+		Instance alone = new Instance(this.cluster.start("alone"));
+		this.cluster.advance(Duration.ofMillis(15_500));
+		alone.startScheduling();
+		assertThat(alone.startableJobs()).isEqualTo(KEYS);
+	}
+
+	@Test
+	void aMemberThatCannotFetchTheLatestRunsTakesNoJob() {
+		Instance healthy = startHealthy();
+		// too many for a packet
+		for (int i = 0; i < 500; i++) {
+			healthy.coordination.recordRun("task-" + i, Instant.EPOCH);
+		}
+		this.cluster.advance(Duration.ofSeconds(5));
+		SimulatedMember member = join("slow", healthy);
+		this.cluster.simulation().network().conditions(LinkConditions.GOOD.withStreamsBlocked());
+		Instance slow = new Instance(member);
+		assertRunsAllJobs(healthy, Duration.ofSeconds(3));
+		slow.startScheduling();
+		assertRunsAllJobs(healthy, Duration.ofSeconds(15));
+		assertThat(slow.coordination.lastRun("task-0")).isEmpty();
+	}
+
+	@Test
+	void aMemberThatUsedOwnersWhileStartingWaitsUntilTheOldOwnerHasGivenItsJobsUp() {
+		Instance healthy = startHealthy();
+		Instance slow = new Instance(join("slow", healthy));
+		slow.coordination.owners().owner("device");
+		this.cluster.simulation().network().latency(Duration.ofMillis(200), Duration.ofMillis(200));
+		assertRunsAllJobs(healthy, Duration.ofSeconds(15));
+		slow.startScheduling();
+		assertThatSomeJobsMoveTo(slow);
+	}
+
+	@Test
+	void theLatestRunOutlivesAnInstanceThatStopsWhileItsReplacementIsStarting() {
+		Instance healthy = startHealthy();
+		Instant lastRun = Instant.ofEpochMilli(42);
+		healthy.coordination.recordRun("billing/", lastRun);
+		Instance slow = new Instance(join("slow", healthy));
+		this.cluster.advance(Duration.ofSeconds(5));
+		healthy.member.stop();
+		this.cluster.advance(Duration.ofSeconds(5));
+		slow.startScheduling();
+		assertThat(slow.startableJobs()).isEqualTo(KEYS);
+		assertThat(slow.coordination.lastRun("billing/")).contains(lastRun);
+	}
+
+	private Instance startHealthy() {
+		Instance healthy = new Instance(this.cluster.start("healthy"));
+		healthy.startScheduling();
+		this.cluster.advance(Duration.ofSeconds(5));
+		return healthy;
+	}
+
+	private SimulatedMember join(String name, Instance seed) {
+		SimulatedMember member = this.cluster.start(name);
+		this.cluster.await(member.join(seed.member));
+		return member;
+	}
+
+	private void assertRunsAllJobs(Instance expected, Duration time) {
+		for (long step = 0; step < time.dividedBy(STEP); step++) {
+			this.cluster.advance(STEP);
+			assertThat(expected.startableJobs()).as("jobs after %s", STEP.multipliedBy(step)).isEqualTo(KEYS);
+			assertThat(startableJobs()).isEqualTo(KEYS);
+		}
+	}
+
+	private void assertThatSomeJobsMoveTo(Instance newcomer) {
+		for (long step = 0; step < Duration.ofSeconds(3).dividedBy(STEP); step++) {
+			this.cluster.advance(STEP);
+			assertThat(startableJobs()).doesNotHaveDuplicates();
+		}
+		assertThat(startableJobs()).containsExactlyInAnyOrderElementsOf(KEYS);
+		assertThat(newcomer.startableJobs()).isNotEmpty();
+	}
+
+	private List<String> startableJobs() {
+		return this.instances.stream().flatMap((instance) -> instance.startableJobs().stream()).toList();
+	}
+
+	/** An application whose beans have been created, and whose member has started. */
+	private final class Instance {
+
+		private final SimulatedMember member;
+
+		private final Coordination coordination;
+
+		private final GuardPostProcessor guard;
+
+		Instance(SimulatedMember member) {
+			this.member = member;
+			this.coordination = Coordination.of(member.cluster(), QuorumConfig.DEFAULT);
+			JobsRuntime runtime = new JobsRuntime(new LocalNode(member.cluster()), this.coordination);
+			GenericApplicationContext context = new GenericApplicationContext();
+			context.refresh();
+			// registered after the refresh, so it lists the tasks but starts no scheduler
+			ScheduledAnnotationBeanPostProcessor scheduling = new ScheduledAnnotationBeanPostProcessor();
+			context.getBeanFactory().registerSingleton("scheduling", scheduling);
+			this.guard = new GuardPostProcessor(context, () -> runtime);
+			scheduling.postProcessAfterInitialization(this.guard.postProcessAfterInitialization(new Work(), "work"),
+					"work");
+			this.guard.afterSingletonsInstantiated();
+			this.coordination.start();
+			SlowStartJobTests.this.instances.add(this);
+		}
+
+		void startScheduling() {
+			this.guard.configureTasks(new ScheduledTaskRegistrar());
+		}
+
+		List<String> startableJobs() {
+			return this.coordination.jobs().stream().filter((job) -> {
+				Optional<Job.Run> run = job.tryStart();
+				run.ifPresent(Job.Run::close);
+				return run.isPresent();
+			}).map(Job::key).toList();
+		}
+
+	}
+
+	static class Work {
+
+		@OnOwner("billing")
+		@Scheduled(fixedRate = 1000)
+		void bill() {
+		}
+
+		@OnOwner("cleanup")
+		@Scheduled(fixedRate = 1000)
+		void cleanUp() {
+		}
+
+		@OnOwner("export")
+		@Scheduled(fixedRate = 1000)
+		void exportOrders() {
+		}
+
+		@OnOwner("import")
+		@Scheduled(fixedRate = 1000)
+		void importOrders() {
+		}
+
+	}
+
+}
