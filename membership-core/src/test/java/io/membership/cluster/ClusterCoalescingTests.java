@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -33,6 +34,23 @@ class ClusterCoalescingTests {
 		for (SimulatedMember one : all) {
 			assertThat(this.patient.changesOf(one.name())).containsExactly(MemberChange.JOINED);
 		}
+	}
+
+	@Test
+	void aSubscriberToMembersSeesARestartThatOtherListenersDoNot() {
+		SimulatedMember peer = this.world.start("peer", (config) -> config);
+		ClusterScenario.formAndSettle(this.world, List.of(this.patient, peer));
+		this.world.advance(Duration.ofSeconds(5));
+		this.patient.clearEvents();
+		List<MemberChange> changes = new ArrayList<>();
+		this.patient.cluster().subscribeToMembers((change, member) -> changes.add(change));
+		peer.crash();
+		this.world.await("the failure", () -> this.patient.statusOf("peer") == MemberStatus.FAILED,
+				Duration.ofMinutes(1));
+		peer.restart();
+		this.world.advance(Duration.ofSeconds(10));
+		assertThat(this.patient.changesOf("peer")).doesNotContain(MemberChange.FAILED, MemberChange.JOINED);
+		assertThat(changes).containsSubsequence(MemberChange.FAILED, MemberChange.JOINED);
 	}
 
 	@Test

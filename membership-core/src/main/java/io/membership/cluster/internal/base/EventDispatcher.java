@@ -1,12 +1,23 @@
 package io.membership.cluster.internal.base;
 
 import io.membership.cluster.SerfEvent;
+import io.membership.internal.runtime.Subscribers;
 
-/** Delivers events to the snapshot and to the listeners. Confined to the event loop. */
-public record EventDispatcher(ClusterSnapshot snapshot, EventCoalescing coalescing) {
+/**
+ * Delivers events to the snapshot and to the listeners. Confined to the event loop.
+ *
+ * @param snapshot records the events for the next run
+ * @param memberSubscribers get each change of a member, because coalescing can hide a
+ * restart
+ * @param coalescing passes the events on to all other listeners
+ */
+public record EventDispatcher(ClusterSnapshot snapshot, Subscribers<SerfEvent> memberSubscribers, EventCoalescing coalescing) {
 
 	public void dispatch(SerfEvent event) {
 		this.snapshot.recordEvent(event);
+		if (event instanceof SerfEvent.MembersChanged) {
+			this.memberSubscribers.publish(event);
+		}
 		this.coalescing.put(event);
 	}
 

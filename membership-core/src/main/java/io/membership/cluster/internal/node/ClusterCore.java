@@ -65,13 +65,17 @@ final class ClusterCore implements ProtocolLayer {
 		this.hooks = hooks;
 		ClusterView view = new ClusterView();
 		this.metrics = new ClusterMetrics(view::count);
-		Subscribers<SerfEvent> subscribers = new Subscribers<>(
-				Mailbox.Limits.of(config.events().queueCapacity(), memory), new EventOverflowRule(),
-				this.metrics.listeners(), (work) -> requireParts().context.runtime().blockingExecutor().execute(work),
-				() -> requireParts().context.now());
-		this.persistentParts = new PersistentParts(new Lifecycle(), new LocalTags(config.tags()), view, subscribers,
+		this.persistentParts = new PersistentParts(new Lifecycle(), new LocalTags(config.tags()), view,
+				createSubscribers(memory), createSubscribers(memory),
 				new ClusterSnapshot(config.snapshot().path(), config.snapshot().rejoinAfterLeave()),
 				new LoopCalls("Member '" + config.memberlist().name() + "' is not running"), new AtomicReference<>(""));
+	}
+
+	private Subscribers<SerfEvent> createSubscribers(MemoryBudget memory) {
+		return new Subscribers<>(Mailbox.Limits.of(this.config.events().queueCapacity(), memory),
+				new EventOverflowRule(), this.metrics.listeners(),
+				(work) -> requireParts().context.runtime().blockingExecutor().execute(work),
+				() -> requireParts().context.now());
 	}
 
 	void setMemberlist(InternalMemberlist created) {

@@ -128,13 +128,11 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public Subscription subscribeToMembers(BiConsumer<MemberChange, ClusterMember> listener) {
-		Subscription subscription = subscribePaused((event) -> {
+		return this.core.persistentParts().memberSubscribers().add(listener.getClass().getName(), (event) -> {
 			if (event instanceof SerfEvent.MembersChanged change) {
 				change.members().forEach((member) -> listener.accept(change.type(), member));
 			}
-		}, Set.of(SerfEvent.MembersChanged.class));
-		subscription.resume();
-		return subscription;
+		}, false);
 	}
 
 	@Override

@@ -17,10 +17,11 @@ import io.membership.internal.runtime.Subscribers;
  * @param tags the tags set by the application
  * @param view the table of members
  * @param subscribers the listeners
+ * @param memberSubscribers the listeners of member changes that are not coalesced
  * @param snapshot the snapshot of an earlier run
  * @param loopCalls passes calls from other threads to the event loop
  * @param consoleLocation the location of the member's console
  */
 record PersistentParts(Lifecycle lifecycle, LocalTags tags, ClusterView view, Subscribers<SerfEvent> subscribers,
-		ClusterSnapshot snapshot, LoopCalls loopCalls, AtomicReference<String> consoleLocation) {
+		Subscribers<SerfEvent> memberSubscribers, ClusterSnapshot snapshot, LoopCalls loopCalls, AtomicReference<String> consoleLocation) {
 }

@@ -39,6 +39,8 @@ class OwnersEventTests {
 
 	private Random random;
 
+	private SimulatedMember pausedMember;
+
 	static LongStream seeds() {
 		return LongStream.rangeClosed(1, Long.getLong("owners.histories", 10));
 	}
@@ -63,9 +65,8 @@ class OwnersEventTests {
 		Caller observer = this.callers.get(0);
 		int before = observer.events;
 		this.cluster.partition(this.cluster.member(2));
-		while (!observer.member.changesOf("member-2").contains(MemberChange.SUSPECTED)) {
-			advance(50);
-		}
+		this.cluster.await("the suspicion",
+				() -> observer.member.changesOf("member-2").contains(MemberChange.SUSPECTED), Duration.ofSeconds(10));
 		advance(1000);
 		this.cluster.heal();
 		advance(30_000);
@@ -111,8 +112,10 @@ class OwnersEventTests {
 
 	private void pause() {
 		int millis = 1 + this.random.nextInt(12_000);
-		anyMember().pause(Duration.ofMillis(millis));
+		this.pausedMember = anyMember();
+		this.pausedMember.pause(Duration.ofMillis(millis));
 		advance(millis);
+		this.pausedMember = null;
 	}
 
 	private void partition() {
@@ -209,7 +212,7 @@ class OwnersEventTests {
 			if (this.stepsWithoutEvent < 0 && !current.equals(this.answers)) {
 				this.stepsWithoutEvent = 0;
 			}
-			else if (this.stepsWithoutEvent >= 0 && !this.member.faults().isPaused()) {
+			else if (this.stepsWithoutEvent >= 0 && this.member != OwnersEventTests.this.pausedMember) {
 				this.stepsWithoutEvent++;
 			}
 			this.answers = current;

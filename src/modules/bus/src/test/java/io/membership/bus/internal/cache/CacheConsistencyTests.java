@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import io.membership.MemberChange;
 import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -383,6 +384,35 @@ class CacheConsistencyTests {
 		}
 		this.world.advance(Duration.ofSeconds(restart ? 3 : 60));
 		assertThat(this.two.price(0)).isEqualTo(1);
+	}
+
+	@Test
+	void coalescingDoesNotHideTheRestartOfASenderWithAnUnsentEviction() {
+		SimulatedCluster coalescing = SimulatedCluster.of(2)
+			.seed(1)
+			.settings((config) -> config
+				.withEvents((events) -> events.withCoalescing((off) -> off.withMemberPeriod(Duration.ofSeconds(3))
+					.withMemberQuiescentPeriod(Duration.ofSeconds(1)))))
+			.start();
+		try (Shops coalescingShops = new Shops(coalescing)) {
+			Shops.Shop sender = coalescingShops.start(coalescing.member(1));
+			Shops.Shop receiver = coalescingShops.start(coalescing.member(2));
+			coalescing.advance(Duration.ofSeconds(10));
+			receiver.price(0);
+			receiver.member().clearEvents();
+			sender.raise(0);
+			coalescing.partition(sender.member());
+			sender.member().crash();
+			sender.member().start();
+			coalescingShops.start(sender.member());
+			coalescing.advance(Duration.ofMillis(10));
+			coalescing.heal();
+			sender.member().join(receiver.member());
+			coalescing.advance(Duration.ofSeconds(10));
+			assertThat(receiver.member().changesOf(sender.member().name())).doesNotContain(MemberChange.FAILED,
+					MemberChange.JOINED);
+			assertThat(receiver.price(0)).isEqualTo(1);
+		}
 	}
 
 	@ParameterizedTest
