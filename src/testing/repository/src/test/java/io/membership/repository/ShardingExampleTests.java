@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.GenericApplicationContext;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
@@ -104,6 +105,15 @@ class ShardingExampleTests {
 		this.applications.get("b").close();
 		awaitRebalancing("a");
 		assertThat(this.polledDevices.get("a")).isEmpty();
+	}
+
+	@Test
+	void closingAChildContextReleasesNoDevice() throws Exception {
+		try (GenericApplicationContext child = new GenericApplicationContext(poller("a").start("a"))) {
+			child.refresh();
+			eventually(() -> assertThatEachDeviceHasOnePollerAmong("a"));
+		}
+		assertThatEachDeviceHasOnePollerAmong("a");
 	}
 
 	private void awaitRebalancing(String instance, String... candidates) {
