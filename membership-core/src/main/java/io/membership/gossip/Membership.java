@@ -74,7 +74,8 @@ public interface Membership extends AutoCloseable {
 
 	/**
 	 * Adds a listener for all later changes of members, even if the coalescing of member
-	 * events is enabled. It has a bounded mailbox; when that is full, the changes of one member are merged into their net effect.
+	 * events is enabled. It has a bounded mailbox; when that is full, the changes of one
+	 * member are merged into their net effect.
 	 * @param listener receives the kind of change and the member after it; called off the
 	 * event loop, one call at a time
 	 * @return ends the subscription

@@ -11,7 +11,8 @@ import io.membership.internal.runtime.Subscribers;
  * restart
  * @param coalescing passes the events on to all other listeners
  */
-public record EventDispatcher(ClusterSnapshot snapshot, Subscribers<SerfEvent> memberSubscribers, EventCoalescing coalescing) {
+public record EventDispatcher(ClusterSnapshot snapshot, Subscribers<SerfEvent> memberSubscribers,
+		EventCoalescing coalescing) {
 
 	public void dispatch(SerfEvent event) {
 		this.snapshot.recordEvent(event);

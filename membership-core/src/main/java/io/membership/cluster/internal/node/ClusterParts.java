@@ -117,7 +117,8 @@ final class ClusterParts {
 				incoming.adjustPendingListeners(count);
 			}
 		});
-		EventDispatcher eventDispatcher = new EventDispatcher(this.snapshot, persistent.memberSubscribers(), coalescing);
+		EventDispatcher eventDispatcher = new EventDispatcher(this.snapshot, persistent.memberSubscribers(),
+				coalescing);
 
 		this.tagAnnouncer = new TagAnnouncer(context, memberlist, persistent.view(), persistent.tags());
 		this.coordinates = config.coordinates() ? new Coordinates(context.name(), context.runtime().random(),

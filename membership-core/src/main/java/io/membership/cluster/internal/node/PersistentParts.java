@@ -23,5 +23,6 @@ import io.membership.internal.runtime.Subscribers;
  * @param consoleLocation the location of the member's console
  */
 record PersistentParts(Lifecycle lifecycle, LocalTags tags, ClusterView view, Subscribers<SerfEvent> subscribers,
-		Subscribers<SerfEvent> memberSubscribers, ClusterSnapshot snapshot, LoopCalls loopCalls, AtomicReference<String> consoleLocation) {
+		Subscribers<SerfEvent> memberSubscribers, ClusterSnapshot snapshot, LoopCalls loopCalls,
+		AtomicReference<String> consoleLocation) {
 }

@@ -52,8 +52,7 @@ public final class Coordination {
 						InternalMembership.of(membership).memberlist().metrics().listenerMetrics().running()),
 				(work) -> InternalMembership.of(membership).runtime().blockingExecutor().execute(work),
 				() -> InternalMembership.of(membership).runtime().nanoTime());
-		this.owners = new Owners(membership, this.quorum, this::candidates,
-				this.subscribers, Map.of());
+		this.owners = new Owners(membership, this.quorum, this::candidates, this.subscribers, Map.of());
 	}
 
 	/**

@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
-import io.membership.MemberChange;
+import io.membership.MemberStatus;
 import io.membership.cluster.LifecycleState;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -65,12 +65,13 @@ class OwnersEventTests {
 		Caller observer = this.callers.get(0);
 		int before = observer.events;
 		this.cluster.partition(this.cluster.member(2));
-		this.cluster.await("the suspicion",
-				() -> observer.member.changesOf("member-2").contains(MemberChange.SUSPECTED), Duration.ofSeconds(10));
+		this.cluster.await("the suspicion", () -> observer.member.statusOf("member-2") == MemberStatus.SUSPECT,
+				Duration.ofSeconds(10));
 		advance(1000);
+		assertThat(observer.ready.owners("device", 3)).map(ClusterMember::status).contains(MemberStatus.SUSPECT);
 		this.cluster.heal();
 		advance(30_000);
-		assertThat(observer.member.changesOf("member-2")).endsWith(MemberChange.SUSPECTED, MemberChange.RECOVERED);
+		assertThat(observer.ready.owners("device", 3)).map(ClusterMember::status).containsOnly(MemberStatus.ALIVE);
 		assertThat(observer.events).isEqualTo(before);
 	}
 

@@ -11,9 +11,10 @@ import io.membership.jobs.Owners;
  * local member has lost or regained its quorum. Ask {@link Owners} again for the keys
  * that you use, or for the oldest member.
  * <p>
- * An event follows every change that a call of {@link Owners} has seen, even if the change
- * was undone at once, so two events in a row can list the same candidates. A suspicion
- * alone causes no event, and none is published once the application is shutting down.
+ * An event follows every change that a call of {@link Owners} has seen, even if the
+ * change was undone at once, so two events in a row can list the same candidates. A
+ * suspicion alone causes no event, and none is published once the application is shutting
+ * down.
  *
  * @since 0.1.0
  */

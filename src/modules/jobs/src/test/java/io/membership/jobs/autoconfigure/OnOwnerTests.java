@@ -114,7 +114,10 @@ class OnOwnerTests {
 	}
 
 	private static FunctionCounter runs(ConfigurableApplicationContext context, String outcome) {
-		return context.getBean(MeterRegistry.class).get("membership.job.runs").tag("outcome", outcome).functionCounter();
+		return context.getBean(MeterRegistry.class)
+			.get("membership.job.runs")
+			.tag("outcome", outcome)
+			.functionCounter();
 	}
 
 	@Test

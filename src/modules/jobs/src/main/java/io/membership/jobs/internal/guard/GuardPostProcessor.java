@@ -238,8 +238,8 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	}
 
 	/**
-	 * Before the member starts, prepares the jobs that it will run. Also
-	 * validates lazy beans, and schedules whose expressions can be evaluated only now.
+	 * Before the member starts, prepares the jobs that it will run. Also validates lazy
+	 * beans, and schedules whose expressions can be evaluated only now.
 	 */
 	@Override
 	public void afterSingletonsInstantiated() {

@@ -27,7 +27,9 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Jobs while an instance has joined, but has not started its scheduler. In virtual time. */
+/**
+ * Jobs while an instance has joined, but has not started its scheduler. In virtual time.
+ */
 class SlowStartJobTests {
 
 	private static final List<String> KEYS = List.of("billing", "cleanup", "export", "import");
