@@ -39,8 +39,8 @@ public final class RunningListenersLifecycle extends MembershipLifecycle {
 			stack.setStackTrace(unfinished.get(0).getStackTrace());
 			logger.warn(
 					"The shutdown continues although listeners or handlers of cluster events are still running "
-							+ "({} in all), so they may be cut off. Move work that can take more than {} seconds to an "
-							+ "@Async method",
+							+ "({} in all), so they may be cut off. For work that can take more than {} seconds, see "
+							+ "'Tasks at shutdown' in the reference documentation",
 					unfinished.size(), PendingWorkLifecycle.MAX_TASK_WAIT.toSeconds(), stack);
 		}
 		return CompletableFuture.completedFuture(null);

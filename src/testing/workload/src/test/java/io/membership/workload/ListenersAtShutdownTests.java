@@ -112,7 +112,7 @@ class ListenersAtShutdownTests {
 		assertThat(warnings()).filteredOn((line) -> line.contains(WARNING))
 			.singleElement()
 			.asString()
-			.contains("@Async");
+			.contains("Tasks at shutdown");
 	}
 
 	@Test
