@@ -343,10 +343,23 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 			PendingQuery pending = this.template.<T>collectAnswers(this.tags, buildRequest(), type,
 					(from, value) -> answers.add(Optional.of(Map.entry(from, value))));
 			pending.result().whenComplete((result, failure) -> answers.add(Optional.empty()));
-			return Stream.generate(() -> callBlocking(answers::take))
+			return Stream.generate(() -> takeAnswer(answers))
 				.takeWhile(Optional::isPresent)
 				.map(Optional::orElseThrow)
 				.onClose(pending::cancel);
+		}
+
+		/**
+		 * Waits for the next answer, or for the empty marker that ends the query. The
+		 * marker is put back, or the other threads of a parallel stream would wait
+		 * forever.
+		 */
+		private static <A> Optional<A> takeAnswer(BlockingQueue<Optional<A>> answers) {
+			Optional<A> next = callBlocking(answers::take);
+			if (next.isEmpty()) {
+				answers.add(next);
+			}
+			return next;
 		}
 
 		private QueryRequest buildRequest() {

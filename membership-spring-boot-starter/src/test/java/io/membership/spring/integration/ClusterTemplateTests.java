@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,7 +52,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.ParameterizedTypeReference;
 
+import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
+import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -125,6 +128,30 @@ class ClusterTemplateTests {
 		try (Stream<Map.Entry<String, String>> answers = a.query("name").timeout(LIMIT).stream(String.class)) {
 			assertThat(answers).containsExactlyInAnyOrder(entry("a", "a"), entry("b", "b"));
 		}
+	}
+
+	@Test
+	void aParallelStreamOfAnswersEndsAlthoughSeveralThreadsAreWaiting() {
+		ClusterTemplate a = start("a");
+		ForkJoinPool pool = new ForkJoinPool(2);
+		try (Stream<Map.Entry<String, String>> stream = a.query("slow").timeout(FOREVER).stream(String.class)) {
+			CompletableFuture<List<Map.Entry<String, String>>> answers = CompletableFuture
+				.supplyAsync(() -> stream.parallel().toList(), pool);
+			await("two threads that wait for an answer").until(() -> countThreadsThatWaitForTheCluster() >= 2);
+			release(this.applications);
+			assertThat(result(answers, "the end of the stream")).containsExactly(entry("a", "closed"));
+		}
+		finally {
+			pool.shutdownNow();
+		}
+	}
+
+	private static long countThreadsThatWaitForTheCluster() {
+		return Thread.getAllStackTraces()
+			.values()
+			.stream()
+			.filter((stack) -> Stream.of(stack).anyMatch((frame) -> frame.getMethodName().equals("callBlocking")))
+			.count();
 	}
 
 	@Test
