@@ -54,14 +54,14 @@ public interface Membership extends AutoCloseable {
 	/**
 	 * Returns the members that are alive or suspect and are not leaving, including the
 	 * local one.
-	 * @return an immutable snapshot, sorted by name
+	 * @return an immutable snapshot, sorted by name; empty until the member starts
 	 */
 	List<ClusterMember> members();
 
 	/**
 	 * Returns all known members, including the local one, and failed and left ones that
 	 * are still remembered.
-	 * @return an immutable snapshot, sorted by name
+	 * @return an immutable snapshot, sorted by name; empty until the member starts
 	 */
 	List<ClusterMember> allMembers();
 

@@ -75,6 +75,9 @@ public interface ClusterTemplate {
 	 * application is still starting. A member that is shutting down is not among them.
 	 * One that is only {@linkplain MemberStatus#SUSPECT suspected} is, because it usually
 	 * recovers.
+	 * <p>
+	 * This member starts after the application's beans have been created, so the list is
+	 * empty in a constructor or a {@code @PostConstruct} method.
 	 * @return an immutable snapshot, sorted by name
 	 */
 	List<ClusterMember> members();
@@ -92,7 +95,7 @@ public interface ClusterTemplate {
 	/**
 	 * Returns all known members, including those that are shutting down and those that
 	 * have recently left or failed.
-	 * @return an immutable snapshot, sorted by name
+	 * @return an immutable snapshot, sorted by name; empty while beans are created
 	 */
 	List<ClusterMember> allMembers();
 

@@ -117,6 +117,16 @@ class ClusterTemplateTests {
 	}
 
 	@Test
+	void theListsOfMembersAreEmptyWhileBeansAreCreated() {
+		start("a");
+		ClusterTemplate b = start(this.applications.withSources(EarlyReader.class), "b");
+		EarlyReader reader = this.applications.get("b").getBean(EarlyReader.class);
+		assertThat(reader.members).isEmpty();
+		assertThat(reader.allMembers).isEmpty();
+		assertThat(b.members()).extracting(ClusterMember::name).containsExactly("a", "b");
+	}
+
+	@Test
 	void aQueryReturnsTheAnswersOfTheMatchingMembersByName() {
 		ClusterTemplate a = shared.get("a").getBean(ClusterTemplate.class);
 		assertThat(a.query("name").timeout(LIMIT).answers(String.class)).containsExactly(entry("a", "a"),
@@ -474,6 +484,19 @@ class ClusterTemplateTests {
 		@EventListener
 		void on(QueryEvent event) {
 			this.first.complete(event);
+		}
+
+	}
+
+	static class EarlyReader {
+
+		final List<ClusterMember> members;
+
+		final List<ClusterMember> allMembers;
+
+		EarlyReader(ClusterTemplate cluster) {
+			this.members = cluster.members();
+			this.allMembers = cluster.allMembers();
 		}
 
 	}
