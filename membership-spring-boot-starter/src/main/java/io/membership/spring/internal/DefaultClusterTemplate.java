@@ -196,7 +196,8 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 		}
 		return (failure != null) ? new QueryException(subject + ": the request could not be sent", failure)
 				: new QueryTimeoutException(subject + " within " + request.timeout()
-						+ ". Its @OnQuery method is slow, or the network is congested");
+						+ ". The member is frozen or still starting, its @OnQuery method is slow, "
+						+ "or the network is congested");
 	}
 
 	private <T> PendingQuery collectAnswers(Map<String, String> tags, QueryRequest request, Type type,

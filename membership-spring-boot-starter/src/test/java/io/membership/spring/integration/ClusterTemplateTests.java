@@ -231,7 +231,7 @@ class ClusterTemplateTests {
 			.withMessage("Member 'c' did not answer 'name': it is unknown");
 		assertThatExceptionOfType(QueryTimeoutException.class)
 			.isThrownBy(() -> a.ask("b", "slow").timeout(Duration.ofMillis(100)).answer(String.class))
-			.withMessageContaining("@OnQuery");
+			.withMessageContainingAll("@OnQuery", "frozen", "still starting");
 	}
 
 	@Test
