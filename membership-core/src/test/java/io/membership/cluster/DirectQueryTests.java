@@ -254,7 +254,7 @@ class DirectQueryTests extends ClusterScenario {
 		finish(start("n1", (config) -> config).join(node(0)));
 		run(1);
 		assertThat(finish(ask("n1", new byte[3 << 20]).result()).refusals().get("n1"))
-			.contains("membership.queries.stream-response-size-limit");
+			.contains("membership.queries.stream-response-size-limit", "on both members");
 		assertThat(queries(node(1))).isEmpty();
 	}
 

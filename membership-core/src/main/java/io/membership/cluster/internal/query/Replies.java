@@ -177,7 +177,8 @@ public final class Replies {
 	void reportOversizedAnswer(SerfMessage.Query query, String reason, String property) {
 		if (this.warningRateLimit.tryAcquire(this.context.now())) {
 			logger.warn(
-					"The answer to the query '{}' is not sent: {}. Answer with less, or raise membership.queries.{}",
+					"The answer to the query '{}' is not sent: {}. Answer with less, or raise "
+							+ "membership.queries.{} on both this member and the caller",
 					SafeText.of(query.name()), reason, property);
 		}
 		sendRefusal(query, reason);

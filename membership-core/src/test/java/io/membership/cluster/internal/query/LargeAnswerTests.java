@@ -19,6 +19,7 @@ import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,6 +102,18 @@ class LargeAnswerTests extends ClusterScenario {
 		node(1).onQuery((query) -> query.respond(new byte[2_000_000]));
 		assertThat(ask().refusals())
 			.containsExactly(Map.entry("n1", "response exceeds limit of 1048576 bytes: it has 2000000"));
+	}
+
+	@Test
+	void theWarningAboutAnOversizedAnswerSaysThatBothMembersNeedAHigherLimit() {
+		form(2);
+		node(1).onQuery((query) -> query.respond(new byte[2_000_000]));
+		try (RecordedLog log = new RecordedLog(Replies.class.getName())) {
+			ask();
+			assertThat(log.messages()).singleElement()
+				.asString()
+				.endsWith("raise membership.queries.stream-response-size-limit on both this member and the caller");
+		}
 	}
 
 	@Test
