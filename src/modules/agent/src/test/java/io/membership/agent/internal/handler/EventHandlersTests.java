@@ -233,8 +233,22 @@ class EventHandlersTests {
 		assertThat(this.log.messagesAt(Level.WARN))
 			.map((line) -> line.replace(program("record-pid spawn 1 hang"), "script"))
 			.containsExactly(
-					"Stopping the event handler script, which is still running. Run long work in the background",
+					"Stopping the event handler script, which is still running. Run long work in the background, "
+							+ "and redirect its output, as in 'job > job.log 2>&1 &'",
 					"Event handler skipped at shutdown: script: user:late");
+	}
+
+	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the shell property requires /bin/sh")
+	void aBackgroundJobWithRedirectedOutputCanStillWriteAfterTheHandlersHaveClosed() throws IOException {
+		Path hold = Files.createFile(this.out.resolveSibling("hold"));
+		String job = "(while [ -e " + quoted(hold.toString()) + " ]; do sleep 0.1; done; echo output; echo error >&2)";
+		EventHandlers handlers = handlers(SHELL, "user=" + job + " > " + quoted(this.out.toString()) + " 2>&1 &");
+		publish(handlers, "x");
+		handlers.close();
+		Files.delete(hold);
+		expect("output\nerror\n");
+		assertThat(this.log.messagesAt(Level.WARN)).isEmpty();
 	}
 
 	@Test
