@@ -137,7 +137,9 @@ public final class MemoryBudget {
 	 * @return its used bytes divided by its limit
 	 */
 	public double fullestShareUsage() {
-		return Stream.of(Use.MEMBERS, Use.ANSWERS, Use.BROADCASTS, Use.TOPIC_REORDER, Use.TOPIC_REASSEMBLY, Use.STREAMS)
+		return Stream
+			.of(Use.MEMBERS, Use.ANSWERS, Use.BROADCASTS, Use.TOPIC_REORDER, Use.TOPIC_REASSEMBLY, Use.STREAMS,
+					Use.STATE_CALLS)
 			.mapToDouble((use) -> share(use).used() / (double) Math.max(1, share(use).limit()))
 			.reduce(0, Math::max);
 	}

@@ -7,6 +7,7 @@ import java.util.List;
 
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -122,6 +123,18 @@ class ChannelMemoryTests {
 			flood(List.of(state), 12);
 		}
 		assertThat(used()).isBetween(SHARE - (long) DIGEST_BYTES - 1000, (long) SHARE);
+	}
+
+	@Test
+	void theMemoryUsageShowsHalfOfTheShareForOneStuckChannelAndAllOfItForMany() {
+		List<State> states = open(BUDGET, 6);
+		flood(states.subList(0, 1), 12);
+		assertThat(states.get(0).channel.metrics().count(Counter.OVERFLOWED)).isPositive();
+		assertThat(memoryUsage()).isBetween(0.45, 0.55);
+		flood(states, 12);
+		assertThat(memoryUsage()).isBetween(0.9, 1.0);
+		this.world.advance(STUCK);
+		assertThat(memoryUsage()).isLessThan(0.1);
 	}
 
 	@ParameterizedTest
@@ -260,6 +273,10 @@ class ChannelMemoryTests {
 
 	private long used() {
 		return InternalCluster.of(this.target.cluster()).memory().share(MemoryBudget.Use.STATE_CALLS).used();
+	}
+
+	private double memoryUsage() {
+		return InternalMemberlist.of(this.target.memberlist()).metrics().memoryUsage();
 	}
 
 	/** A state in which the longest content wins. */
