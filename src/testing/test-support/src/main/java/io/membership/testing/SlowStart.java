@@ -1,7 +1,10 @@
 package io.membership.testing;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -33,7 +36,7 @@ public final class SlowStart implements AutoCloseable {
 
 	private final int phase;
 
-	private volatile ConfigurableApplicationContext context;
+	private volatile @Nullable ConfigurableApplicationContext context;
 
 	private volatile boolean failing;
 
@@ -67,7 +70,7 @@ public final class SlowStart implements AutoCloseable {
 
 	/** Returns the context, whose beans have all been created. */
 	public ConfigurableApplicationContext context() {
-		return this.context;
+		return Objects.requireNonNull(this.context);
 	}
 
 	/** Lets the context refresh, and returns when the application is held in a runner. */
