@@ -2,7 +2,7 @@ package io.membership.spring.integration;
 
 import java.util.concurrent.CountDownLatch;
 
-import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
+import io.membership.spring.internal.lifecycle.LifecyclePhases;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -95,7 +95,7 @@ public class HeldApplication {
 
 		@Override
 		public int getPhase() {
-			return MembershipTransportLifecycle.PHASE + 100;
+			return LifecyclePhases.TRANSPORT + 100;
 		}
 
 	}

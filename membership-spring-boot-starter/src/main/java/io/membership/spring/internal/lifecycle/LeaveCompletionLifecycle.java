@@ -10,13 +10,10 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class LeaveCompletionLifecycle extends MembershipLifecycle {
 
-	/** Stops after Spring's executors, and before the service catalog and the agent. */
-	public static final int PHASE = MembershipTransportLifecycle.PHASE + 16;
-
 	private final MemberLeave leave;
 
 	public LeaveCompletionLifecycle(MemberLeave leave) {
-		super(PHASE);
+		super(LifecyclePhases.LEAVE_COMPLETION);
 		this.leave = leave;
 	}
 

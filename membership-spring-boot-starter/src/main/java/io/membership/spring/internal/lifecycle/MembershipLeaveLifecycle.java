@@ -21,9 +21,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 public final class MembershipLeaveLifecycle extends MembershipLifecycle
 		implements SmartInitializingSingleton, DisposableBean {
 
-	/** The highest phase stops first. */
-	public static final int PHASE = DEFAULT_PHASE;
-
 	private static final Logger logger = LoggerFactory.getLogger(MembershipLeaveLifecycle.class);
 
 	private final MemberLeave leave;
@@ -33,7 +30,7 @@ public final class MembershipLeaveLifecycle extends MembershipLifecycle
 	private volatile boolean started;
 
 	public MembershipLeaveLifecycle(MemberLeave leave) {
-		super(PHASE);
+		super(LifecyclePhases.LEAVE_ANNOUNCEMENT);
 		this.leave = leave;
 	}
 

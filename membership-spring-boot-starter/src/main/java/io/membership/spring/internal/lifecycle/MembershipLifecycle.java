@@ -19,7 +19,7 @@ public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastr
 
 	private final int phase;
 
-	/** Lower phases start earlier and stop later. */
+	/** The phase is one of the {@link LifecyclePhases}. */
 	protected MembershipLifecycle(int phase) {
 		this.phase = phase;
 	}

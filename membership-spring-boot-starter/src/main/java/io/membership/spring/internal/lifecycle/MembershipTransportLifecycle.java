@@ -23,13 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
-	/**
-	 * Lower phases start earlier and stop later. This one is below that of Spring's
-	 * executors, {@code DEFAULT_PHASE / 2}, and above that of the connection pools that a
-	 * seed provider may need, 0.
-	 */
-	public static final int PHASE = DEFAULT_PHASE / 4;
-
 	/** Limits the wait for seeds, seed providers and the members of a snapshot. */
 	private static final Duration FIRST_JOIN_ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -69,7 +62,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	 */
 	public MembershipTransportLifecycle(LocalNode node, @Nullable Duration joinTimeout, int minMembers,
 			boolean failFast, Runnable beforeStart) {
-		super(PHASE);
+		super(LifecyclePhases.TRANSPORT);
 		this.node = node;
 		this.joinTimeout = joinTimeout;
 		this.failFast = failFast;

@@ -37,7 +37,7 @@ public final class PendingWorkLifecycle extends MembershipLifecycle {
 	private volatile boolean running;
 
 	public PendingWorkLifecycle(ConfigurableApplicationContext context, RunningListeners listeners) {
-		super(LeaveCompletionLifecycle.PHASE + 16);
+		super(LifecyclePhases.PENDING_WORK);
 		this.context = context;
 		this.listeners = listeners;
 	}

@@ -21,7 +21,7 @@ public final class RunningListenersLifecycle extends MembershipLifecycle {
 	private volatile boolean running;
 
 	public RunningListenersLifecycle(RunningListeners listeners) {
-		super(MembershipTransportLifecycle.PHASE - 1);
+		super(LifecyclePhases.RUNNING_LISTENERS);
 		this.listeners = listeners;
 	}
 

@@ -48,8 +48,7 @@ class MembershipLifecycleTests {
 
 	@Test
 	void theTransportStartsBeforeAndStopsAfterTheWebServer() {
-		assertThat(MembershipTransportLifecycle.PHASE)
-			.isLessThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE)
+		assertThat(LifecyclePhases.TRANSPORT).isLessThan(WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE)
 			.isEqualTo(
 					new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING)
 						.getPhase());
@@ -57,7 +56,8 @@ class MembershipLifecycleTests {
 
 	@Test
 	void theLeaveIsAnnouncedBeforeAnythingStops() {
-		assertThat(MembershipLeaveLifecycle.PHASE).isGreaterThan(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE)
+		assertThat(LifecyclePhases.LEAVE_ANNOUNCEMENT)
+			.isGreaterThan(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE)
 			.isEqualTo(SmartLifecycle.DEFAULT_PHASE)
 			.isEqualTo(leave(Duration.ZERO).getPhase());
 	}

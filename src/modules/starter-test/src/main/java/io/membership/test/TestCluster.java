@@ -26,7 +26,7 @@ import io.membership.spring.event.MemberReapedEvent;
 import io.membership.spring.internal.ContextSubscriber;
 import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.context.ClusterRuntime;
-import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
+import io.membership.spring.internal.lifecycle.LifecyclePhases;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 
@@ -148,7 +148,7 @@ public final class TestCluster implements SmartLifecycle {
 	/** Starts after the application's member and stops before it. */
 	@Override
 	public int getPhase() {
-		return MembershipTransportLifecycle.PHASE + 2;
+		return LifecyclePhases.AFTER_MODULES;
 	}
 
 	/**

@@ -25,7 +25,7 @@ import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.QueryException;
-import io.membership.spring.internal.lifecycle.LeaveCompletionLifecycle;
+import io.membership.spring.internal.lifecycle.LifecyclePhases;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -396,7 +396,7 @@ public class ShopApplication {
 		/** Just above that of {@code PendingWorkLifecycle}. */
 		@Override
 		public int getPhase() {
-			return LeaveCompletionLifecycle.PHASE + 17;
+			return LifecyclePhases.PENDING_WORK + 1;
 		}
 
 	}

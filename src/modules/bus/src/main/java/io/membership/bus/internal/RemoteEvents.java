@@ -19,8 +19,8 @@ import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.WireException;
 import io.membership.spring.internal.PayloadConverter;
+import io.membership.spring.internal.lifecycle.LifecyclePhases;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
-import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 import io.membership.spring.internal.observation.MessageObserver;
 import io.membership.spring.internal.observation.MessageObserver.HandledMessage;
 import io.membership.spring.observation.ObservedMessageType;
@@ -93,7 +93,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	public RemoteEvents(ConfigurableApplicationContext context, Cluster cluster, MessageObserver observer,
 			RemoteEventTypes allowedTypes, PayloadConverter payloads) {
-		super(MembershipTransportLifecycle.PHASE + 1);
+		super(LifecyclePhases.MODULES);
 		this.context = context;
 		this.cluster = cluster;
 		this.observer = observer;

@@ -3,6 +3,7 @@ package io.membership.jobs.autoconfigure;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.jobs.internal.guard.GuardPostProcessor;
+import io.membership.spring.internal.lifecycle.LifecyclePhases;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
 
 import org.springframework.context.ApplicationContext;
@@ -18,7 +19,7 @@ final class JobInterruptLifecycle extends MembershipLifecycle {
 	private volatile boolean running;
 
 	JobInterruptLifecycle(ApplicationContext context) {
-		super(DEFAULT_PHASE - 1);
+		super(LifecyclePhases.JOB_INTERRUPT);
 		this.context = context;
 	}
 

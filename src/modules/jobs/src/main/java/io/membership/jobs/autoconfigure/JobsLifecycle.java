@@ -3,8 +3,8 @@ package io.membership.jobs.autoconfigure;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.jobs.internal.JobsRuntime;
+import io.membership.spring.internal.lifecycle.LifecyclePhases;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
-import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 
 /** Starts the coordination after each start of the member. It stops with the member. */
 final class JobsLifecycle extends MembershipLifecycle {
@@ -14,7 +14,7 @@ final class JobsLifecycle extends MembershipLifecycle {
 	private volatile boolean started;
 
 	JobsLifecycle(JobsRuntime runtime) {
-		super(MembershipTransportLifecycle.PHASE + 1);
+		super(LifecyclePhases.MODULES);
 		this.runtime = runtime;
 	}
 

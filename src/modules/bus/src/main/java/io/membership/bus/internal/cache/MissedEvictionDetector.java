@@ -20,8 +20,8 @@ import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.spring.internal.lifecycle.LifecyclePhases;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
-import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,7 +82,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 
 	/** Starts in the lifecycle phase after the remote events. */
 	public MissedEvictionDetector(Cluster cluster, DefaultClusterCaches caches) {
-		super(MembershipTransportLifecycle.PHASE + 2);
+		super(LifecyclePhases.AFTER_MODULES);
 		this.cluster = cluster;
 		this.caches = caches;
 		this.scopeHash = Integer.toHexString(caches.scope().hashCode());

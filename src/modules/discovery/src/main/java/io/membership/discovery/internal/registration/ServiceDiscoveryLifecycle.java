@@ -7,9 +7,9 @@ import java.util.concurrent.ExecutionException;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.discovery.internal.event.ServiceEventPublisher;
 import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.lifecycle.LifecyclePhases;
 import io.membership.spring.internal.lifecycle.MembershipJoinException;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
-import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,9 +20,6 @@ import org.slf4j.LoggerFactory;
  * the member, after the web server has stopped.
  */
 public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
-
-	/** Directly above the phase of the member. */
-	public static final int PHASE = MembershipTransportLifecycle.PHASE + 1;
 
 	private static final Duration DEFAULT_CATALOG_TIMEOUT = Duration.ofSeconds(10);
 
@@ -44,7 +41,7 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 	/** A {@code null} timeout selects the default, and zero disables the wait. */
 	public ServiceDiscoveryLifecycle(ServiceDiscovery discovery, ServiceEventPublisher eventPublisher, LocalNode node,
 			@Nullable Duration catalogTimeout) {
-		super(PHASE);
+		super(LifecyclePhases.MODULES);
 		this.discovery = discovery;
 		this.eventPublisher = eventPublisher;
 		this.node = node;

@@ -7,7 +7,7 @@ import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalServices;
 import io.membership.gossip.Memberlist;
 import io.membership.internal.runtime.Futures;
-import io.membership.spring.internal.lifecycle.MembershipLeaveLifecycle;
+import io.membership.spring.internal.lifecycle.LifecyclePhases;
 import io.membership.spring.internal.lifecycle.MembershipLifecycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,9 +31,6 @@ import org.springframework.core.Ordered;
  */
 public final class ServiceRegistrationLifecycle extends MembershipLifecycle implements
 		ApplicationListener<ContextClosedEvent>, ApplicationContextAware, Ordered, ApplicationService.Listener {
-
-	/** Stops right after the announcement of the leave. */
-	public static final int PHASE = MembershipLeaveLifecycle.PHASE - 1;
 
 	/**
 	 * Limits the wait, because an unreachable catalog must not delay the shutdown
@@ -64,7 +61,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 
 	public ServiceRegistrationLifecycle(ApplicationService service, ServiceRegistrar registrar,
 			LocalServices localServices, Memberlist memberlist) {
-		super(PHASE);
+		super(LifecyclePhases.SERVICE_REGISTRATION);
 		this.service = service;
 		this.registrar = registrar;
 		this.localServices = localServices;

@@ -17,6 +17,7 @@ import io.membership.jobs.internal.JobsRuntime;
 import io.membership.spring.internal.handler.HandlerMethods;
 import io.membership.spring.internal.handler.InvalidHandlerMethodException;
 import io.membership.spring.internal.handler.SuspendingFunctions;
+import io.membership.spring.internal.lifecycle.LifecyclePhases;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -322,6 +323,11 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	@Override
 	public boolean isPauseable() {
 		return false;
+	}
+
+	@Override
+	public int getPhase() {
+		return LifecyclePhases.JOB_GUARD;
 	}
 
 	@Override
