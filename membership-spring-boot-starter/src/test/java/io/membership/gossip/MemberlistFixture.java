@@ -30,6 +30,7 @@ import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.internal.runtime.MailboxFixture;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RunningListeners;
 import io.membership.internal.wire.MessageType;
 
 import static org.mockito.ArgumentMatchers.any;
@@ -70,6 +71,7 @@ public final class MemberlistFixture {
 		NodeRuntime runtime = mock(NodeRuntime.class);
 		given(runtime.wallClock()).willReturn(Instant.EPOCH);
 		given(memberlist.runtime()).willReturn(runtime);
+		given(memberlist.runningListeners()).willReturn(new RunningListeners());
 		given(memberlist.config()).willReturn(config);
 		given(memberlist.name()).willReturn(config.name());
 		given(memberlist.keyring()).willReturn(config.encryption().keyring());

@@ -5,6 +5,7 @@ import io.membership.gossip.Membership;
 import io.membership.gossip.NetworkConfig;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RunningListeners;
 
 /** The operations of a {@link Membership} that only this library uses. */
 public interface InternalMembership extends Membership {
@@ -35,6 +36,12 @@ public interface InternalMembership extends Membership {
 	 * @throws IllegalStateException if this member was not started
 	 */
 	NodeRuntime runtime();
+
+	/**
+	 * Returns the calls of this member's listeners that are in progress. The object
+	 * exists before the first start and survives a restart, as the calls can.
+	 */
+	RunningListeners runningListeners();
 
 	/**
 	 * Returns the memory budget for data received from other nodes, for layers built on

@@ -173,6 +173,8 @@ public final class Mailbox<E> {
 
 	private final MailboxMetrics metrics;
 
+	private final RunningListeners runningListeners;
+
 	private final LongSupplier nanoClock;
 
 	private final RateLimit dropWarningLimit = new RateLimit(WARN_INTERVAL);
@@ -208,14 +210,16 @@ public final class Mailbox<E> {
 	 * @param limits limits for waiting events
 	 * @param rule merges or drops events when the mailbox is full
 	 * @param metrics counts events; may be shared by several mailboxes
+	 * @param runningListeners tracks the deliveries, so that a shutdown can wait for them
 	 * @param nanoClock monotonic time in nanoseconds
 	 */
 	public Mailbox(String name, Consumer<? super E> receiver, Executor executor, Limits limits, OverflowPolicy<E> rule,
-			MailboxMetrics metrics, LongSupplier nanoClock) {
+			MailboxMetrics metrics, RunningListeners runningListeners, LongSupplier nanoClock) {
 		this.name = name;
 		this.receiver = receiver;
 		this.executor = executor;
 		this.metrics = metrics;
+		this.runningListeners = runningListeners;
 		this.nanoClock = nanoClock;
 		this.queue = new MergingQueue<>(limits, rule, metrics);
 	}
@@ -355,7 +359,7 @@ public final class Mailbox<E> {
 
 	private void deliver(E event) {
 		try {
-			this.metrics.running().run(() -> this.receiver.accept(event));
+			this.runningListeners.run(() -> this.receiver.accept(event));
 		}
 		catch (Throwable ex) {
 			this.metrics.recordFailure();

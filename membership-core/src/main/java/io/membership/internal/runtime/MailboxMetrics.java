@@ -4,9 +4,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Metrics of one or more mailboxes: pending, running, delivered, merged and dropped
- * events. Counters are monotonic. Every method may be called from any thread and never
- * blocks.
+ * Metrics of one or more mailboxes: pending, delivered, merged and dropped events.
+ * Counters are monotonic. Every method may be called from any thread and never blocks.
  */
 public final class MailboxMetrics {
 
@@ -19,22 +18,6 @@ public final class MailboxMetrics {
 	private final AtomicLong dropped = new AtomicLong();
 
 	private final AtomicLong errors = new AtomicLong();
-
-	private final RunningListeners running;
-
-	public MailboxMetrics() {
-		this(new RunningListeners());
-	}
-
-	/** Creates separate counters for mailboxes whose receivers a shutdown must await. */
-	public MailboxMetrics(RunningListeners running) {
-		this.running = running;
-	}
-
-	/** Returns the deliveries that are in progress. */
-	public RunningListeners running() {
-		return this.running;
-	}
 
 	/**
 	 * Returns the number of events that wait for a receiver. An event that waits for two

@@ -28,6 +28,8 @@ public final class Subscribers<E> {
 
 	private final MailboxMetrics metrics;
 
+	private final RunningListeners runningListeners;
+
 	private final Executor executor;
 
 	private final LongSupplier nanoClock;
@@ -37,14 +39,16 @@ public final class Subscribers<E> {
 	 * @param limits limits for the events waiting for one listener
 	 * @param overflowPolicy merges or drops events when a mailbox is full; stateless
 	 * @param metrics counts the events of all listeners together
+	 * @param runningListeners tracks the deliveries, so that a shutdown can wait for them
 	 * @param executor runs the listeners
 	 * @param nanoClock monotonic time in nanoseconds
 	 */
 	public Subscribers(Mailbox.Limits limits, Mailbox.OverflowPolicy<E> overflowPolicy, MailboxMetrics metrics,
-			Executor executor, LongSupplier nanoClock) {
+			RunningListeners runningListeners, Executor executor, LongSupplier nanoClock) {
 		this.limits = limits;
 		this.overflowPolicy = overflowPolicy;
 		this.metrics = metrics;
+		this.runningListeners = runningListeners;
 		this.executor = executor;
 		this.nanoClock = nanoClock;
 	}
@@ -72,7 +76,7 @@ public final class Subscribers<E> {
 	public Subscription add(String name, Consumer<? super E> listener, boolean paused, Predicate<? super E> wanted,
 			boolean backPressure) {
 		Mailbox<E> mailbox = new Mailbox<>(name, listener, this.executor, this.limits, this.overflowPolicy,
-				this.metrics, this.nanoClock);
+				this.metrics, this.runningListeners, this.nanoClock);
 		if (paused) {
 			mailbox.pause();
 		}

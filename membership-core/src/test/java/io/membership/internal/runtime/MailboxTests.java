@@ -105,7 +105,7 @@ class MailboxTests {
 	void aBlockedListenerIsReportedBeforeItsQueueIsFullButAnIdleOneIsNot() {
 		AtomicLong seconds = new AtomicLong();
 		Mailbox<Event> timed = new Mailbox<>("prices", (event) -> this.received.add(event.toString()), this.work::add,
-				Limits.of(100), new ByKey(), this.figures, () -> TimeUnit.SECONDS.toNanos(seconds.get()));
+				Limits.of(100), new ByKey(), this.figures, new RunningListeners(), () -> TimeUnit.SECONDS.toNanos(seconds.get()));
 		try (RecordedLog log = new RecordedLog(Mailbox.class.getName())) {
 			timed.put(Event.of("x"));
 			catchUp();
@@ -124,7 +124,7 @@ class MailboxTests {
 		Mailbox<Event> interrupted = new Mailbox<>("test", (event) -> {
 			this.received.add(event + " " + Thread.currentThread().isInterrupted());
 			Thread.currentThread().interrupt();
-		}, Runnable::run, new Limits(3, 10), new ByKey(), this.figures, System::nanoTime);
+		}, Runnable::run, new Limits(3, 10), new ByKey(), this.figures, new RunningListeners(), System::nanoTime);
 		interrupted.put(Event.of("x"));
 		interrupted.put(Event.of("y"));
 		assertThat(Thread.interrupted()).isFalse();
@@ -380,7 +380,7 @@ class MailboxTests {
 				}
 				known.put(key, event.to());
 				inside.decrementAndGet();
-			}, threads, Limits.of(8), new ByKey(), counted, () -> 0L);
+			}, threads, Limits.of(8), new ByKey(), counted, new RunningListeners(), () -> 0L);
 			List<Future<?>> puts = keys.stream().<Future<?>>map((key) -> threads.submit(() -> {
 				for (int i = 0; i < steps; i++) {
 					shared.put((i % 64 == 63) ? Event.of("text") : Event.of(key, i - i / 64, i - i / 64 + 1));
@@ -403,7 +403,7 @@ class MailboxTests {
 	}
 
 	private Mailbox<Event> mailbox(Limits limits) {
-		return new Mailbox<>("test", this::receive, this.work::add, limits, new ByKey(), this.figures, () -> 0L);
+		return new Mailbox<>("test", this::receive, this.work::add, limits, new ByKey(), this.figures, new RunningListeners(), () -> 0L);
 	}
 
 	private void receive(Event event) {

@@ -14,7 +14,7 @@ class SubscribersTests {
 	@ValueSource(booleans = { false, true })
 	void aFullQueueThrottlesTheProducerOnlyWithBackPressure(boolean backPressure) {
 		Subscribers<String> subscribers = new Subscribers<>(Mailbox.Limits.of(2), Mailbox.OverflowPolicy.dropWhenFull(),
-				new MailboxMetrics(), Runnable::run, () -> 0);
+				new MailboxMetrics(), new RunningListeners(), Runnable::run, () -> 0);
 		List<String> received = new ArrayList<>();
 		subscribers.add("paused", received::add, true, (event) -> true, backPressure);
 		subscribers.publish("a");

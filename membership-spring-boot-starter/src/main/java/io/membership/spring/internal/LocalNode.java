@@ -35,7 +35,7 @@ public record LocalNode(InternalMembership membership) {
 	}
 
 	public RunningListeners runningListeners() {
-		return memberlist().metrics().listenerMetrics().running();
+		return this.membership.runningListeners();
 	}
 
 	public Optional<ClusterMember> member(String name) {

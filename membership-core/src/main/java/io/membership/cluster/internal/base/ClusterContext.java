@@ -8,18 +8,20 @@ import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RunningListeners;
 
 /**
  * The settings, runtime and metrics that all parts of a running member share.
  *
  * @param config the settings
  * @param runtime the event loop, the clock and the randomness
+ * @param runningListeners the calls of listeners that are in progress
  * @param metrics counters and gauges
  * @param memory the memory budget
  * @param dropCounter counts rejected input
  */
-public record ClusterContext(ClusterConfig config, NodeRuntime runtime, ClusterMetrics metrics, MemoryBudget memory,
-		Consumer<DropReason> dropCounter) {
+public record ClusterContext(ClusterConfig config, NodeRuntime runtime, RunningListeners runningListeners,
+		ClusterMetrics metrics, MemoryBudget memory, Consumer<DropReason> dropCounter) {
 
 	/** Returns the name of this member. */
 	public String name() {

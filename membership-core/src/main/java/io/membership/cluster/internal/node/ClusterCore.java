@@ -29,6 +29,7 @@ import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RunningListeners;
 import io.membership.internal.runtime.Subscribers;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,8 @@ final class ClusterCore implements ProtocolLayer {
 	private final GossipHooks hooks;
 
 	private final ClusterMetrics metrics;
+
+	private final RunningListeners runningListeners = new RunningListeners();
 
 	private final PersistentParts persistentParts;
 
@@ -73,7 +76,7 @@ final class ClusterCore implements ProtocolLayer {
 
 	private Subscribers<SerfEvent> createSubscribers(MemoryBudget memory) {
 		return new Subscribers<>(Mailbox.Limits.of(this.config.events().queueCapacity(), memory),
-				new EventOverflowRule(), this.metrics.listeners(),
+				new EventOverflowRule(), this.metrics.listeners(), this.runningListeners,
 				(work) -> requireParts().context.runtime().blockingExecutor().execute(work),
 				() -> requireParts().context.now());
 	}
@@ -153,6 +156,11 @@ final class ClusterCore implements ProtocolLayer {
 	}
 
 	@Override
+	public RunningListeners runningListeners() {
+		return this.runningListeners;
+	}
+
+	@Override
 	public void onStarting() {
 		this.persistentParts.lifecycle().resetForRestart();
 		this.persistentParts.snapshot().read();
@@ -164,7 +172,7 @@ final class ClusterCore implements ProtocolLayer {
 	@Override
 	public void onBound(NodeRuntime runtime, LayerContext context) {
 		this.parts = new ClusterParts(
-				new ClusterContext(this.config, runtime, this.metrics, context.memory(),
+				new ClusterContext(this.config, runtime, this.runningListeners, this.metrics, context.memory(),
 						context.memberlist().metrics()::increment),
 				context, context.memberlist(), this.persistentParts, this.parts);
 		this.persistentParts.loopCalls().open(runtime, runtime.blockingExecutor());

@@ -53,6 +53,7 @@ import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RunningListeners;
 import io.membership.internal.runtime.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -268,6 +269,11 @@ public final class DefaultCluster implements InternalCluster {
 	@Override
 	public NodeRuntime runtime() {
 		return context().runtime();
+	}
+
+	@Override
+	public RunningListeners runningListeners() {
+		return this.memberlist.runningListeners();
 	}
 
 	@Override

@@ -98,7 +98,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 
 	@Override
 	public RunningListeners runningListeners() {
-		return this.context.metrics().listeners().running();
+		return this.context.runningListeners();
 	}
 
 	static int sizeOf(SerfMessage.Query query) {

@@ -101,7 +101,8 @@ final class OutgoingQuery implements PendingQuery {
 		this.listener = listener;
 		this.executor = context.runtime().blockingExecutor();
 		this.mailbox = new Mailbox<>(listener.getClass().getName(), Runnable::run, this.executor, UNBOUNDED_MAILBOX,
-				Mailbox.OverflowPolicy.dropWhenFull(), context.metrics().listeners(), context::now);
+				Mailbox.OverflowPolicy.dropWhenFull(), context.metrics().listeners(), context.runningListeners(),
+				context::now);
 		this.loopCalls = loopCalls;
 		this.limits = context.config().queries();
 		this.memory = context.memory().share(MemoryBudget.Use.ANSWERS);

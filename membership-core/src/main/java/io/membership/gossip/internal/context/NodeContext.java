@@ -6,6 +6,7 @@ import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RunningListeners;
 
 /**
  * The context shared by all parts of one member. A part receives all other dependencies
@@ -13,6 +14,7 @@ import io.membership.internal.runtime.NodeRuntime;
  *
  * @param config the settings of the member
  * @param runtime its event loop, clock and randomness
+ * @param runningListeners the calls of its listeners that are in progress
  * @param metrics its counters and gauges
  * @param refusals counts inbound traffic that it drops, and logs its senders
  * @param memory the memory budget
@@ -23,17 +25,17 @@ import io.membership.internal.runtime.NodeRuntime;
  * @param addressStatus whether the advertised address works
  * @param runId the id of this run, see {@link io.membership.gossip.Membership#runId()}
  */
-public record NodeContext(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics, Refusals refusals,
-		MemoryBudget memory, BacklogCounter eventBacklog, BacklogCounter topicBacklog, PauseDetector pauseDetector,
-		AddressStatus addressStatus, long runId) {
+public record NodeContext(MemberlistConfig config, NodeRuntime runtime, RunningListeners runningListeners,
+		MemberlistMetrics metrics, Refusals refusals, MemoryBudget memory, BacklogCounter eventBacklog,
+		BacklogCounter topicBacklog, PauseDetector pauseDetector, AddressStatus addressStatus, long runId) {
 
-	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, MemberlistMetrics metrics,
-			MemoryBudget memory) {
+	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, RunningListeners runningListeners,
+			MemberlistMetrics metrics, MemoryBudget memory) {
 		metrics.resetForNewRun(runtime.nanoTime());
 		AddressStatus addressStatus = new AddressStatus();
 		metrics.setAddressStatus(addressStatus);
-		return new NodeContext(config, runtime, metrics, new Refusals(config, runtime, metrics), memory,
-				metrics.eventBacklog(), metrics.topicBacklog(),
+		return new NodeContext(config, runtime, runningListeners, metrics, new Refusals(config, runtime, metrics),
+				memory, metrics.eventBacklog(), metrics.topicBacklog(),
 				new PauseDetector(runtime, metrics, config.probe().timeout().toNanos()), addressStatus,
 				Math.max(1, runtime.wallClock().toEpochMilli()));
 	}

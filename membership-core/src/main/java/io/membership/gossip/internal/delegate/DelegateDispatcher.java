@@ -71,7 +71,7 @@ public final class DelegateDispatcher {
 		this.applicationMailbox = new Mailbox<>("delegates", this::deliverToDelegate,
 				context.runtime().blockingExecutor(),
 				Mailbox.Limits.of(context.config().eventQueueCapacity(), context.memory()), new Notice.OverflowRule(),
-				context.metrics().listenerMetrics(), context::now);
+				context.metrics().listenerMetrics(), context.runningListeners(), context::now);
 		this.extensionMemberListener = extensionMemberListener;
 		this.delegateNotifier = hasProtocolLayer ? this::notifyLayer : this.applicationMailbox::put;
 	}

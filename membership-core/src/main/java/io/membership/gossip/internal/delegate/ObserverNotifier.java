@@ -7,12 +7,14 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.RunningListeners;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reports measurements to the application's {@link GossipObserver} off the event loop,
  * even if that observer belongs to a {@link ProtocolLayer}. Its mailbox has separate
- * metrics, because a dropped measurement is not a missed event.
+ * metrics, because a dropped measurement is not a missed event. For the same reason, a
+ * shutdown does not wait for the observer.
  */
 final class ObserverNotifier {
 
@@ -27,7 +29,7 @@ final class ObserverNotifier {
 		this.observer = observer;
 		this.mailbox = new Mailbox<>("observer", (call) -> runRecordingFailure(context, call),
 				context.runtime().blockingExecutor(), Mailbox.Limits.of(MAILBOX_CAPACITY),
-				Mailbox.OverflowPolicy.dropWhenFull(), new MailboxMetrics(), context::now);
+				Mailbox.OverflowPolicy.dropWhenFull(), new MailboxMetrics(), new RunningListeners(), context::now);
 	}
 
 	/** Reports the round-trip time of a direct ping. */

@@ -39,6 +39,7 @@ import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RunningListeners;
 import io.membership.internal.runtime.Subscribers;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.internal.runtime.TransportOptions;
@@ -100,6 +101,8 @@ public final class GossipCore {
 
 	private final MemberlistMetrics metrics;
 
+	private final RunningListeners runningListeners;
+
 	private final Object extensionLock = new Object();
 
 	/** Guarded by {@link #extensionLock}. */
@@ -134,9 +137,11 @@ public final class GossipCore {
 		this.layerCalls = new LoopCalls("Member '" + config.name() + "' is not running");
 		MailboxMetrics listeners = (layer != null) ? layer.listenerMetrics() : new MailboxMetrics();
 		this.metrics = new MemberlistMetrics(0, listeners);
+		this.runningListeners = (layer != null) ? layer.runningListeners() : new RunningListeners();
 		this.subscribers = new Subscribers<>(
 				Mailbox.Limits.of(config.eventQueueCapacity(), createMemoryBudget(config, transportFactory)),
-				new Notice.OverflowRule(), listeners, this::executeBlocking, () -> parts().context.now());
+				new Notice.OverflowRule(), listeners, this.runningListeners, this::executeBlocking,
+				() -> parts().context.now());
 	}
 
 	/**
@@ -244,7 +249,7 @@ public final class GossipCore {
 		MemoryBudget memory = createMemoryBudget(this.config, this.transportFactory);
 		this.metrics.setMemoryBudget(memory);
 		GossipParts started = new GossipParts(this.config, memory, local, transport, this.delegates, this.layer,
-				this.memberView, this.subscribers, this.metrics, seeds, this.parts);
+				this.memberView, this.subscribers, this.runningListeners, this.metrics, seeds, this.parts);
 		this.parts = started;
 		NodeRuntime runtime = transport.runtime();
 		this.applicationCalls.open(runtime, runtime.blockingExecutor());
@@ -408,6 +413,10 @@ public final class GossipCore {
 			this.runningParts
 				.attachExtension(this.extension.start(new ExtensionHost(this.runningParts, this.applicationCalls)));
 		}
+	}
+
+	RunningListeners runningListeners() {
+		return this.runningListeners;
 	}
 
 	/** Returns the member's metrics, which survive a restart. */

@@ -66,6 +66,7 @@ import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RunningListeners;
 import io.membership.internal.runtime.Subscribers;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.Message;
@@ -165,17 +166,18 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	 * loop; {@code null} if there is none
 	 * @param view publishes the members to readers on other threads
 	 * @param subscribers the listeners of the application
+	 * @param runningListeners tracks the calls of listeners and delegates
 	 * @param metrics the counters and gauges of the member
 	 * @param resolver resolves the host names of seeds
 	 * @param before the parts of the member's previous run, if there was one
 	 */
 	GossipParts(MemberlistConfig config, MemoryBudget memory, LocalAddress localAddress, DetachableTransport transport,
 			Delegates delegates, Reconnector.@Nullable FirstJoinListener layer, MemberView view,
-			Subscribers<Notice> subscribers, MemberlistMetrics metrics, SeedResolver resolver,
-			@Nullable GossipParts before) {
+			Subscribers<Notice> subscribers, RunningListeners runningListeners, MemberlistMetrics metrics,
+			SeedResolver resolver, @Nullable GossipParts before) {
 		NodeRuntime runtime = transport.runtime();
 		boolean layered = layer != null;
-		this.context = NodeContext.create(config, runtime, metrics, memory);
+		this.context = NodeContext.create(config, runtime, runningListeners, metrics, memory);
 		this.localAddress = localAddress;
 		this.transport = transport;
 		this.table = new MemberTable(this.context, view, this::onNodeChanged);

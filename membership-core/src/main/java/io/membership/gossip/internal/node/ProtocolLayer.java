@@ -7,6 +7,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.sync.Reconnector;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RunningListeners;
 
 /**
  * A protocol layered on gossip, as Serf is on memberlist. Unlike an application's
@@ -28,6 +29,9 @@ public interface ProtocolLayer extends Reconnector.FirstJoinListener {
 	 * layer. They become part of the member's metrics.
 	 */
 	MailboxMetrics listenerMetrics();
+
+	/** Returns the tracker of those listeners' calls, which the whole member shares. */
+	RunningListeners runningListeners();
 
 	/**
 	 * Called by {@link Memberlist#start()} on the calling thread, before the sockets are

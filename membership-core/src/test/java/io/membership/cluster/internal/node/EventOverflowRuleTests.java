@@ -17,6 +17,7 @@ import io.membership.cluster.SerfEvent;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.RunningListeners;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,7 +36,7 @@ class EventOverflowRuleTests {
 	private final List<String> heard = new ArrayList<>();
 
 	private final Mailbox<SerfEvent> mailbox = new Mailbox<>("test", this::hear, this.work::add,
-			new Mailbox.Limits(3, 100), new EventOverflowRule(), this.figures, () -> 0L);
+			new Mailbox.Limits(3, 100), new EventOverflowRule(), this.figures, new RunningListeners(), () -> 0L);
 
 	@ParameterizedTest
 	@CsvSource({ "JOINED, JOINED, JOINED", "JOINED, UPDATED, JOINED", "JOINED, LEFT, LEFT", "JOINED, FAILED, FAILED",

@@ -23,6 +23,7 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RunningListeners;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StatusCodes;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,8 @@ class MemberTableTests {
 			MemberlistConfig.lan("self")
 				.withGossip((gossip) -> gossip.withToTheDeadTime(Duration.ofSeconds(30)))
 				.withMembers((members) -> members.withDeadMemberRetention(Duration.ofSeconds(30))),
-			this.runtime, new MemberlistMetrics(0, new MailboxMetrics()), new MemoryBudget(1L << 30));
+			this.runtime, new RunningListeners(), new MemberlistMetrics(0, new MailboxMetrics()),
+			new MemoryBudget(1L << 30));
 
 	private final MemberTable table = new MemberTable(this.context, this.view, (node, status) -> {
 	});

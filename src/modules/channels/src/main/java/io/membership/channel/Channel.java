@@ -83,8 +83,7 @@ final class Channel implements StateChannel, Topic.Listener {
 		this.members = members;
 		this.config = config;
 		this.stateCalls = new StateCalls(this.runtime, this::runOnEventLoop, config, state, this.metrics,
-				new ChannelMemory(context.nodeContext().memory()),
-				context.nodeContext().metrics().listenerMetrics().running());
+				new ChannelMemory(context.nodeContext().memory()), context.nodeContext().runningListeners());
 		this.exchange = new ChannelExchange(this.localName, this.runtime, this, this.stateCalls, context, members);
 		this.onClose = onClose;
 	}

@@ -86,7 +86,7 @@ final class StateCalls {
 		this.mailbox = config.onEventLoop() ? null
 				: new Mailbox<>("of channel " + config.name(), this::runCall, runtime.blockingExecutor(),
 						new Mailbox.Limits(MAX_PENDING_CALLS, Long.MAX_VALUE), new CallOverflowPolicy(),
-						new MailboxMetrics(running), runtime::nanoTime);
+						new MailboxMetrics(), running, runtime::nanoTime);
 	}
 
 	/** Returns whether the state had a digest after it last merged a difference. */

@@ -48,8 +48,7 @@ public final class Coordination {
 		this.membership = membership;
 		this.config = config;
 		this.subscribers = new Subscribers<>(Mailbox.Limits.of(MAX_PENDING_EVENTS), new LatestState(),
-				new MailboxMetrics(
-						InternalMembership.of(membership).memberlist().metrics().listenerMetrics().running()),
+				new MailboxMetrics(), InternalMembership.of(membership).runningListeners(),
 				(work) -> InternalMembership.of(membership).runtime().blockingExecutor().execute(work),
 				() -> InternalMembership.of(membership).runtime().nanoTime());
 		this.owners = new Owners(membership, this.quorum, this::candidates, this.subscribers, Map.of());

@@ -47,7 +47,8 @@ public final class MessageChannel {
 		this.mailbox = new Mailbox<>(receiver.getClass().getName(),
 				(delivery) -> this.lossTracker.deliver(delivery, receiver), this.runtime.blockingExecutor(),
 				new Mailbox.Limits(MAX_PENDING_MESSAGES, bytes), this.lossTracker,
-				InternalCluster.of(cluster).metrics().listeners(), this.runtime::nanoTime);
+				InternalCluster.of(cluster).metrics().listeners(), InternalCluster.of(cluster).runningListeners(),
+				this.runtime::nanoTime);
 		this.mailbox.pause();
 		this.outbox = new Outbox(cluster);
 	}

@@ -19,6 +19,7 @@ import io.membership.catalog.internal.replica.CatalogSubscription;
 import io.membership.catalog.internal.replica.CatalogView;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RunningListeners;
 import org.jspecify.annotations.Nullable;
 
 /** Answers lookups from the {@link CatalogView} of the member's current run. */
@@ -35,16 +36,16 @@ public final class DefaultServiceCatalog implements ServiceCatalog {
 	private final List<CatalogSubscription> subscriptions = new CopyOnWriteArrayList<>();
 
 	private record RunningState(CatalogView view, NodeRuntime runtime, BooleanSupplier recentlyStalled,
-			MailboxMetrics mailboxMetrics) {
+			MailboxMetrics mailboxMetrics, RunningListeners runningListeners) {
 	}
 
 	DefaultServiceCatalog() {
 	}
 
 	/** Called at each start of the member; listeners are kept across runs. */
-	void onMemberStarted(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled,
-			MailboxMetrics mailboxMetrics) {
-		this.runningState = new RunningState(view, runtime, stalled, mailboxMetrics);
+	void onMemberStarted(CatalogView view, NodeRuntime runtime, BooleanSupplier stalled, MailboxMetrics mailboxMetrics,
+			RunningListeners runningListeners) {
+		this.runningState = new RunningState(view, runtime, stalled, mailboxMetrics, runningListeners);
 		this.subscriptions.forEach((each) -> each.switchToView(view));
 	}
 
@@ -111,7 +112,7 @@ public final class DefaultServiceCatalog implements ServiceCatalog {
 		}
 		CatalogSubscription added = new CatalogSubscription(current.view(), listener,
 				(work) -> runtime().blockingExecutor().execute(work), current.mailboxMetrics(),
-				() -> runtime().nanoTime());
+				current.runningListeners(), () -> runtime().nanoTime());
 		added.pause();
 		this.subscriptions.add(added);
 		current.view().addSubscription(added);

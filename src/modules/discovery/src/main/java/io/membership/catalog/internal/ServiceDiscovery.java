@@ -132,8 +132,8 @@ public final class ServiceDiscovery implements AutoCloseable {
 				.withEventLoop(), replica);
 		this.metrics.bindGauges(runtime::nanoTime, local::outOfSyncCount, view::count, replica::omittedInstanceCount,
 				channel.metrics());
-		Runnable opened = () -> this.catalog.onMemberStarted(view, runtime, stalled,
-				this.cluster.metrics().listeners());
+		Runnable opened = () -> this.catalog.onMemberStarted(view, runtime, stalled, this.cluster.metrics().listeners(),
+				this.cluster.runningListeners());
 		if (before == null) {
 			opened.run();
 		}

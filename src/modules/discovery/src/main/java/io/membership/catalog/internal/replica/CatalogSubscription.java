@@ -12,6 +12,7 @@ import io.membership.catalog.CatalogListener;
 import io.membership.catalog.internal.replica.CatalogView.Key;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.runtime.RunningListeners;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,11 +69,11 @@ public final class CatalogSubscription {
 	private final Map<Key, CatalogInstance> lastDelivered = new HashMap<>();
 
 	public CatalogSubscription(CatalogView view, CatalogListener listener, Executor executor,
-			MailboxMetrics mailboxMetrics, LongSupplier clock) {
+			MailboxMetrics mailboxMetrics, RunningListeners runningListeners, LongSupplier clock) {
 		this.view = view;
 		this.listener = listener;
 		this.mailbox = new Mailbox<>(listener.getClass().getName(), this::deliver, executor, new Mailbox.Limits(0, 0),
-				new KeepLatest(), mailboxMetrics, clock);
+				new KeepLatest(), mailboxMetrics, runningListeners, clock);
 	}
 
 	/**

@@ -24,6 +24,7 @@ import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RunningListeners;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.internal.InternalSimulation;
@@ -133,7 +134,8 @@ class CatalogSubscriptionTests {
 	}
 
 	private void subscribe(Executor executor, CatalogListener listener) {
-		this.view.addSubscription(new CatalogSubscription(this.view, listener, executor, this.metrics, () -> 0));
+		this.view.addSubscription(
+				new CatalogSubscription(this.view, listener, executor, this.metrics, new RunningListeners(), () -> 0));
 	}
 
 	private void publish(String member, int port) {
