@@ -94,7 +94,7 @@ public final class MemberlistFixture {
 		}
 		given(memberlist.leave(any())).willReturn(CompletableFuture.completedFuture(null));
 		given(memberlist.shutdown()).willReturn(CompletableFuture.completedFuture(null));
-		given(memberlist.subscribePaused(any())).willReturn(mock(Subscription.class));
+		given(memberlist.subscribePaused(any(), any())).willReturn(mock(Subscription.class));
 		given(memberlist.forget(anyString())).willReturn(CompletableFuture.completedFuture(true));
 		return memberlist;
 	}

@@ -46,21 +46,23 @@ public interface InternalCluster extends Cluster, InternalMembership {
 	 * Adds a listener for some kinds of events, which are buffered until
 	 * {@link Subscription#resume()}. With separate listeners for user events and queries,
 	 * one can block on the other without deadlock.
+	 * @param name follows "the listener" in the log, as "of user events" does
 	 * @param listener receives the events, as for {@link #subscribe}
 	 * @param kinds the kinds of events that it receives
 	 * @return resumes and ends the subscription
 	 */
-	Subscription subscribePaused(SerfListener listener, Set<Class<? extends SerfEvent>> kinds);
+	Subscription subscribePaused(String name, SerfListener listener, Set<Class<? extends SerfEvent>> kinds);
 
 	/**
 	 * Adds a paused listener that is expected to fall behind. Its backlog does not
 	 * throttle this member's user events, and it also receives the queries that have
 	 * expired in its queue.
+	 * @param name as for {@link #subscribePaused}
 	 * @param listener receives the events after {@link Subscription#resume()}
 	 * @param wanted selects the events; called on the event loop
 	 * @return resumes and ends the subscription
 	 */
-	Subscription subscribeSlowListener(SerfListener listener, Predicate<SerfEvent> wanted);
+	Subscription subscribeSlowListener(String name, SerfListener listener, Predicate<SerfEvent> wanted);
 
 	/**
 	 * Broadcasts a query that ends as soon as each of the given members has replied or is

@@ -55,10 +55,11 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 
 	/**
 	 * Adds a listener whose events are buffered until {@link Subscription#resume()}.
+	 * @param name follows "the listener" in the log, as "of member events" does
 	 * @param listener is called off the event loop
 	 * @return resumes and ends the subscription
 	 */
-	Subscription subscribePaused(MemberlistListener listener);
+	Subscription subscribePaused(String name, MemberlistListener listener);
 
 	MemberlistMetrics metrics();
 

@@ -204,7 +204,7 @@ public final class Mailbox<E> {
 
 	/**
 	 * Creates an empty mailbox that is not paused.
-	 * @param name name of the receiver, for the log
+	 * @param name follows "the listener" in the log, as "of user events" does
 	 * @param receiver called with each event on the executor
 	 * @param executor runs the deliveries, and must not reject or drop a task
 	 * @param limits limits for waiting events
@@ -222,6 +222,16 @@ public final class Mailbox<E> {
 		this.runningListeners = runningListeners;
 		this.nanoClock = nanoClock;
 		this.queue = new MergingQueue<>(limits, rule, metrics);
+	}
+
+	/**
+	 * Returns the name for the mailbox of a listener that an application may have
+	 * supplied. A lambda is named after the class that contains it.
+	 * @param events the kind of events, in the words of the guides
+	 */
+	public static String nameFor(String events, Object listener) {
+		Class<?> type = listener.getClass();
+		return "of " + events + " (" + (type.isSynthetic() ? type.getNestHost() : type).getName() + ")";
 	}
 
 	/** Adds an event. Events put by one thread are delivered in that order. */
@@ -282,8 +292,9 @@ public final class Mailbox<E> {
 			this.queue.clear();
 		}
 		if (discarded > 0) {
-			logger.warn("Discarded {} events that were still waiting for the listener {} when it stopped", discarded,
-					this.name);
+			logger.warn("Discarded the events that were still waiting for the listener {} when it stopped "
+					+ "({} in all). This is normal at shutdown and after a failed startup, and needs no action "
+					+ "unless the application must process every event", this.name, discarded);
 		}
 	}
 

@@ -55,7 +55,7 @@ public final class Subscribers<E> {
 
 	/**
 	 * Adds a listener for all later events.
-	 * @param name name of the listener, for the log
+	 * @param name the name of its {@link Mailbox}, for the log
 	 * @param listener called on the executor with one event at a time
 	 * @param paused whether events are collected until the subscription is resumed
 	 * @return resumes and ends the subscription
@@ -66,7 +66,7 @@ public final class Subscribers<E> {
 
 	/**
 	 * Adds a listener for some of the later events.
-	 * @param name name of the listener, for the log
+	 * @param name the name of its {@link Mailbox}, for the log
 	 * @param listener called on the executor with one event at a time
 	 * @param paused whether events are collected until the subscription is resumed
 	 * @param wanted selects the events; called on the thread that publishes them

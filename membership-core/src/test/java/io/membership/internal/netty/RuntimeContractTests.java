@@ -226,8 +226,8 @@ class RuntimeContractTests {
 	@Test
 	void aCallbackOfTheShutdownCanRestartTheMemberAndItsListenersContinue() throws IOException {
 		InternalCluster cluster = createCluster(this::bind);
-		Subscription subscription = cluster.subscribePaused((event) -> this.ran.add(((SerfEvent.User) event).name()),
-				Set.of(SerfEvent.User.class));
+		Subscription subscription = cluster.subscribePaused("of user events",
+				(event) -> this.ran.add(((SerfEvent.User) event).name()), Set.of(SerfEvent.User.class));
 		cluster.start();
 		finish(cluster.publish("before", new byte[0], false));
 		CompletableFuture<Boolean> restarted = new CompletableFuture<>();

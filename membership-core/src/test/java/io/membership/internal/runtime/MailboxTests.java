@@ -105,7 +105,8 @@ class MailboxTests {
 	void aBlockedListenerIsReportedBeforeItsQueueIsFullButAnIdleOneIsNot() {
 		AtomicLong seconds = new AtomicLong();
 		Mailbox<Event> timed = new Mailbox<>("prices", (event) -> this.received.add(event.toString()), this.work::add,
-				Limits.of(100), new ByKey(), this.figures, new RunningListeners(), () -> TimeUnit.SECONDS.toNanos(seconds.get()));
+				Limits.of(100), new ByKey(), this.figures, new RunningListeners(),
+				() -> TimeUnit.SECONDS.toNanos(seconds.get()));
 		try (RecordedLog log = new RecordedLog(Mailbox.class.getName())) {
 			timed.put(Event.of("x"));
 			catchUp();
@@ -137,8 +138,18 @@ class MailboxTests {
 		put("k", 1, 2);
 		try (RecordedLog log = new RecordedLog(Mailbox.class.getName())) {
 			this.mailbox.close();
-			assertThat(log.messagesAt(Level.WARN)).singleElement().asString().startsWith("Discarded 2 events");
+			assertThat(log.messagesAt(Level.WARN)).singleElement()
+				.asString()
+				.startsWith("Discarded the events")
+				.contains("listener test", "(2 in all)");
 		}
+	}
+
+	@Test
+	void aListenerIsNamedAfterItsEventsAndItsClassAndALambdaAfterTheClassThatContainsIt() {
+		Runnable lambda = this::catchUp;
+		assertThat(Mailbox.nameFor("prices", new ByKey())).isEqualTo("of prices (" + ByKey.class.getName() + ")");
+		assertThat(Mailbox.nameFor("prices", lambda)).isEqualTo("of prices (" + MailboxTests.class.getName() + ")");
 	}
 
 	@Test
@@ -403,7 +414,8 @@ class MailboxTests {
 	}
 
 	private Mailbox<Event> mailbox(Limits limits) {
-		return new Mailbox<>("test", this::receive, this.work::add, limits, new ByKey(), this.figures, new RunningListeners(), () -> 0L);
+		return new Mailbox<>("test", this::receive, this.work::add, limits, new ByKey(), this.figures,
+				new RunningListeners(), () -> 0L);
 	}
 
 	private void receive(Event event) {

@@ -51,6 +51,7 @@ import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.internal.SortedMembers;
 import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.RunningListeners;
@@ -129,7 +130,8 @@ public final class DefaultCluster implements InternalCluster {
 
 	@Override
 	public Subscription subscribeToMembers(BiConsumer<MemberChange, ClusterMember> listener) {
-		return this.core.persistentParts().memberSubscribers().add(listener.getClass().getName(), (event) -> {
+		String name = Mailbox.nameFor("member events", listener);
+		return this.core.persistentParts().memberSubscribers().add(name, (event) -> {
 			if (event instanceof SerfEvent.MembersChanged change) {
 				change.members().forEach((member) -> listener.accept(change.type(), member));
 			}
@@ -228,22 +230,20 @@ public final class DefaultCluster implements InternalCluster {
 	public Subscription subscribe(SerfListener listener) {
 		return this.core.persistentParts()
 			.subscribers()
-			.add(listener.getClass().getName(), (event) -> deliverUnlessExpired(event, listener), false);
+			.add(Mailbox.nameFor("cluster events", listener), (event) -> deliverUnlessExpired(event, listener), false);
 	}
 
 	@Override
-	public Subscription subscribePaused(SerfListener listener, Set<Class<? extends SerfEvent>> kinds) {
+	public Subscription subscribePaused(String name, SerfListener listener, Set<Class<? extends SerfEvent>> kinds) {
 		return this.core.persistentParts()
 			.subscribers()
-			.add(listener.getClass().getName(), (event) -> deliverUnlessExpired(event, listener), true,
+			.add(name, (event) -> deliverUnlessExpired(event, listener), true,
 					(event) -> kinds.contains(event.getClass()), true);
 	}
 
 	@Override
-	public Subscription subscribeSlowListener(SerfListener listener, Predicate<SerfEvent> wanted) {
-		return this.core.persistentParts()
-			.subscribers()
-			.add(listener.getClass().getName(), listener::clusterEvent, true, wanted, false);
+	public Subscription subscribeSlowListener(String name, SerfListener listener, Predicate<SerfEvent> wanted) {
+		return this.core.persistentParts().subscribers().add(name, listener::clusterEvent, true, wanted, false);
 	}
 
 	@Override

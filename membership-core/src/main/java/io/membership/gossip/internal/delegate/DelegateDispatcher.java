@@ -68,7 +68,7 @@ public final class DelegateDispatcher {
 		this.vetoRunner = vetoRunner;
 		this.hasProtocolLayer = hasProtocolLayer;
 		this.observerNotifier = new ObserverNotifier(context, delegates.observer());
-		this.applicationMailbox = new Mailbox<>("delegates", this::deliverToDelegate,
+		this.applicationMailbox = new Mailbox<>("that calls the delegates", this::deliverToDelegate,
 				context.runtime().blockingExecutor(),
 				Mailbox.Limits.of(context.config().eventQueueCapacity(), context.memory()), new Notice.OverflowRule(),
 				context.metrics().listenerMetrics(), context.runningListeners(), context::now);

@@ -27,7 +27,7 @@ final class ObserverNotifier {
 
 	ObserverNotifier(NodeContext context, @Nullable GossipObserver observer) {
 		this.observer = observer;
-		this.mailbox = new Mailbox<>("observer", (call) -> runRecordingFailure(context, call),
+		this.mailbox = new Mailbox<>("that calls the GossipObserver", (call) -> runRecordingFailure(context, call),
 				context.runtime().blockingExecutor(), Mailbox.Limits.of(MAILBOX_CAPACITY),
 				Mailbox.OverflowPolicy.dropWhenFull(), new MailboxMetrics(), new RunningListeners(), context::now);
 	}

@@ -310,8 +310,8 @@ public final class GossipCore {
 		return this.applicationCalls;
 	}
 
-	Subscription subscribe(MemberlistListener listener, boolean paused) {
-		return this.subscribers.add(listener.getClass().getName(), (notice) -> {
+	Subscription subscribe(String name, MemberlistListener listener, boolean paused) {
+		return this.subscribers.add(name, (notice) -> {
 			if (notice instanceof Notice.Change change) {
 				listener.memberEvent(change.event());
 			}

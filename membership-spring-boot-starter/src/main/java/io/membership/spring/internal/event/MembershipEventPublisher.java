@@ -75,16 +75,16 @@ public final class MembershipEventPublisher extends ContextSubscriber implements
 	public void afterSingletonsInstantiated() {
 		LocalNode node = this.node.get();
 		node.cluster()
-			.ifPresentOrElse((cluster) -> subscribeToSerfEvents(node, cluster),
-					() -> addSubscription(node.memberlist().subscribePaused(new PublishingMemberlistListener(node))));
+			.ifPresentOrElse((cluster) -> subscribeToSerfEvents(node, cluster), () -> addSubscription(node.memberlist()
+				.subscribePaused("of member events and messages", new PublishingMemberlistListener(node))));
 	}
 
 	private void subscribeToSerfEvents(LocalNode node, InternalCluster cluster) {
 		SerfListener listener = (event) -> publish(node, event);
-		addSubscription(cluster.subscribePaused(listener,
+		addSubscription(cluster.subscribePaused("of member events", listener,
 				Set.of(SerfEvent.MembersChanged.class, SerfEvent.NameConflict.class)));
-		addSubscription(cluster.subscribePaused(listener, Set.of(SerfEvent.User.class)));
-		addSubscription(cluster.subscribePaused(listener, Set.of(SerfEvent.Query.class)));
+		addSubscription(cluster.subscribePaused("of user events", listener, Set.of(SerfEvent.User.class)));
+		addSubscription(cluster.subscribePaused("of queries", listener, Set.of(SerfEvent.Query.class)));
 	}
 
 	/**

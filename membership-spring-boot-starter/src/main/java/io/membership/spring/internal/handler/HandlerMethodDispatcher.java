@@ -78,13 +78,13 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		MessageHandlers methods = new MessageHandlers(this.context.getBeanFactory(), this.payloadConverter);
 		HandlerLoggingScope scope = new HandlerLoggingScope(cluster);
 		if (!methods.userEventMethods().isEmpty()) {
-			this.userEventSubscription = addSubscription(
-					cluster.subscribePaused((event) -> scope.run(() -> dispatchUserEvent(methods, cluster, event)),
-							Set.of(SerfEvent.User.class)));
+			this.userEventSubscription = addSubscription(cluster.subscribePaused("that calls the @OnUserEvent methods",
+					(event) -> scope.run(() -> dispatchUserEvent(methods, cluster, event)),
+					Set.of(SerfEvent.User.class)));
 		}
 		if (!methods.queryMethods().isEmpty()) {
-			addSubscription(cluster.subscribePaused((event) -> dispatchQuery(methods, scope, cluster, event),
-					Set.of(SerfEvent.Query.class)));
+			addSubscription(cluster.subscribePaused("that calls the @OnQuery methods",
+					(event) -> dispatchQuery(methods, scope, cluster, event), Set.of(SerfEvent.Query.class)));
 			Predicate<String> own = (
 					name) -> methods.queryMethods().stream().anyMatch((each) -> each.handlesName(name));
 			Set<Predicate<String>> all = this.handledQueries.get();

@@ -154,7 +154,7 @@ public final class Coordination {
 	 * @return resumes and ends the subscription
 	 */
 	public Subscription subscribePaused(Consumer<CoordinationEvent> listener) {
-		return this.subscribers.add(listener.getClass().getName(), listener, true);
+		return this.subscribers.add(Mailbox.nameFor("quorum and owner events", listener), listener, true);
 	}
 
 	private List<ClusterMember> candidates() {

@@ -44,9 +44,8 @@ public final class MessageChannel {
 		// room for the largest message, or that message would be dropped.
 		long bytes = Math.max(Mailbox.Limits.of(MAX_PENDING_MESSAGES, InternalCluster.of(cluster).memory()).bytes(),
 				2L * Topic.MAX_MESSAGE_BYTES);
-		this.mailbox = new Mailbox<>(receiver.getClass().getName(),
-				(delivery) -> this.lossTracker.deliver(delivery, receiver), this.runtime.blockingExecutor(),
-				new Mailbox.Limits(MAX_PENDING_MESSAGES, bytes), this.lossTracker,
+		this.mailbox = new Mailbox<>("of remote events", (delivery) -> this.lossTracker.deliver(delivery, receiver),
+				this.runtime.blockingExecutor(), new Mailbox.Limits(MAX_PENDING_MESSAGES, bytes), this.lossTracker,
 				InternalCluster.of(cluster).metrics().listeners(), InternalCluster.of(cluster).runningListeners(),
 				this.runtime::nanoTime);
 		this.mailbox.pause();

@@ -158,7 +158,7 @@ final class Deployment implements AutoCloseable {
 	/** Adds a listener that never finishes its first user event. */
 	void addBlockedListener(int number) {
 		Subscription listener = InternalCluster.of(member(number).cluster())
-			.subscribePaused(new PriceListener(), Set.of(SerfEvent.User.class));
+			.subscribePaused("of user events", new PriceListener(), Set.of(SerfEvent.User.class));
 		publishEvents(number, 1);
 		advanceSeconds(1);
 		this.logs.runWithBlockedTasks(listener::resume);

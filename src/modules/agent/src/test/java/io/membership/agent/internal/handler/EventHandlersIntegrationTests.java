@@ -82,7 +82,7 @@ class EventHandlersIntegrationTests {
 	@Test
 	void onlyMatchingEventsAreQueuedAndTheirLossIsLogged() {
 		startBusyScript("user:first,user:wanted");
-		String listener = "listener " + EventHandlers.class.getName();
+		String listener = "listener that runs the event handler scripts";
 		try (RecordedLog log = new RecordedLog(Mailbox.class.getName())) {
 			for (int i = 0; i < 16; i++) {
 				publish("wanted");

@@ -72,8 +72,8 @@ public final class CatalogSubscription {
 			MailboxMetrics mailboxMetrics, RunningListeners runningListeners, LongSupplier clock) {
 		this.view = view;
 		this.listener = listener;
-		this.mailbox = new Mailbox<>(listener.getClass().getName(), this::deliver, executor, new Mailbox.Limits(0, 0),
-				new KeepLatest(), mailboxMetrics, runningListeners, clock);
+		this.mailbox = new Mailbox<>(Mailbox.nameFor("service events", listener), this::deliver, executor,
+				new Mailbox.Limits(0, 0), new KeepLatest(), mailboxMetrics, runningListeners, clock);
 	}
 
 	/**
