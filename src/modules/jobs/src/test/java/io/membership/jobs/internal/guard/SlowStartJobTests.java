@@ -105,6 +105,26 @@ class SlowStartJobTests {
 		assertThatSomeJobsMoveTo(slow);
 	}
 
+	/**
+	 * The report of the old owner's last run may be lost just as the announcement was.
+	 */
+	@ParameterizedTest
+	@ValueSource(ints = { 1100, 1300, 1500, 1700, 1900 })
+	void aDelayedAnnouncementLeavesTheOldOwnerTimeToReportItsLastRun(int millisOfPacketLoss) {
+		Instance healthy = startHealthy();
+		Instance slow = new Instance(join("slow", healthy));
+		this.cluster.advance(Duration.ofSeconds(5));
+		slow.startScheduling();
+		this.cluster.loss(1);
+		this.cluster.advance(Duration.ofMillis(millisOfPacketLoss));
+		this.cluster.loss(0);
+		this.cluster.await("the old owner gives up", () -> !healthy.startableJobs().equals(KEYS),
+				Duration.ofSeconds(5));
+		this.cluster.advance(Duration.ofMillis(700));
+		assertThat(slow.startableJobs()).isEmpty();
+		assertThatSomeJobsMoveTo(slow);
+	}
+
 	@Test
 	void theLatestRunOutlivesAnInstanceThatStopsWhileItsReplacementIsStarting() {
 		Instance healthy = startHealthy();
