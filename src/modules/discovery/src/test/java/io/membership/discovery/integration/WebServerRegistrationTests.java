@@ -75,13 +75,15 @@ class WebServerRegistrationTests {
 	@Test
 	@Tag("slow")
 	void theDeregisterDelayFollowsASlowLeave() {
-		Cluster silent = this.applications.run().getBean(Cluster.class);
+		ConfigurableApplicationContext silent = this.applications.run();
 		ConfigurableApplicationContext context = this.applications.withWebServer()
 			.start("leaving", "spring.application.name=stock", "membership.profile=lan",
 					"membership.probe.interval=10m", "membership.probe.exit-watch=false",
 					"membership.services.registration.deregister-delay=900ms");
 		await("the join").until(() -> context.getBean(Cluster.class).allMembers().size() == 2);
-		silent.shutdown().join();
+		// A registration that is undone within one batch leaves nothing to acknowledge.
+		await("the registration").until(() -> !silent.getBean(ServiceCatalog.class).instances("stock").isEmpty());
+		silent.getBean(Cluster.class).shutdown().join();
 		long start = System.nanoTime();
 		context.close();
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(1850));
