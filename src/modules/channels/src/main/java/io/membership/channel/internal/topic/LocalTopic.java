@@ -138,7 +138,7 @@ final class LocalTopic implements Topic {
 			this.peers.metrics.add(TopicMetrics.Counter.LOST, count);
 			if (this.lossWarningRateLimit.tryAcquire(this.peers.now())) {
 				logger.warn(
-						"Lost {} messages from member '{}' on topic {}: this member was unreachable or too slow, or the sender crashed",
+						"Lost {} messages from member '{}' on topic {}: one of the two joined late, this member was unreachable or too slow, or the sender crashed",
 						count, SafeText.of(sender), this.name);
 			}
 		}
