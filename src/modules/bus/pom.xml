@@ -35,7 +35,7 @@
 			<groupId>tools.jackson.core</groupId>
 			<artifactId>jackson-databind</artifactId>
 		</dependency>
-		<!-- Defers remote events and cache evictions until the transaction commits. -->
+		<!-- Defers remote events until the transaction commits, and repeats cache evictions when it ends. -->
 		<dependency>
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-tx</artifactId>

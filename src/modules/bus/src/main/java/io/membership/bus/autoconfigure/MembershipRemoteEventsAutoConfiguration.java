@@ -74,7 +74,7 @@ public final class MembershipRemoteEventsAutoConfiguration {
 			ObjectProvider<RemoteEvents> events) {
 		String scope = Objects.requireNonNullElse(properties.cacheScope(),
 				environment.getProperty("spring.application.name", "application"));
-		return new DefaultClusterCaches(scope, properties.caches(), (event) -> events.getObject().send(event));
+		return new DefaultClusterCaches(scope, properties.caches(), (event) -> events.getObject().sendEviction(event));
 	}
 
 	@Bean

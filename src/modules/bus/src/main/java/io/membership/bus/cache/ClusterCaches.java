@@ -5,8 +5,8 @@ package io.membership.bus.cache;
  * {@code membership.remote-events.cache-scope}. Evictions from the caches listed in
  * {@code membership.remote-events.caches} are propagated automatically, whether they are
  * triggered by an annotation or by a call. Use this bean to evict entries from a member
- * that does not have the cache itself. Inside a transaction, the other members evict
- * after the commit. Thread-safe.
+ * that does not have the cache itself. Inside a transaction, every member evicts
+ * immediately, and again when the transaction ends. Thread-safe.
  *
  * @since 0.1.0
  */

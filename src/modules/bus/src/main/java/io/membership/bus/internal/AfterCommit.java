@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
- * Decides when remote events and cache evictions are sent: after the current transaction
- * has committed, never after a rollback, and immediately if there is no transaction or it
- * has already ended. Otherwise other members could act on data that is not visible yet,
- * or never will be. A transaction without synchronization, such as a Kafka-only one,
- * cannot be detected.
+ * Decides when remote events and cache evictions are sent. An event waits for the commit
+ * of its transaction, or other members could act on data that is not visible yet, or
+ * never will be. An eviction only costs a cache miss, so it is sent whenever it may be
+ * needed. Both are sent immediately if there is no transaction or it has already ended. A
+ * transaction without synchronization, such as a Kafka-only one, cannot be detected.
  */
 final class AfterCommit {
 
@@ -33,6 +33,14 @@ final class AfterCommit {
 		if (!deferred) {
 			message.send();
 		}
+	}
+
+	/**
+	 * Sends an eviction again when the current transaction ends, whatever the outcome.
+	 * @return {@code false} if there is no open transaction
+	 */
+	static boolean repeatAtTheEnd(Message eviction) {
+		return TRANSACTIONS_PRESENT && ThreadSynchronization.repeatAtTheEnd(eviction);
 	}
 
 	private static boolean isClassPresent(String name) {

@@ -63,11 +63,27 @@ final class EventFormat {
 	 */
 	Decoded decode(byte[] message, RemoteEventTypes types) throws WireException {
 		ByteReader in = new ByteReader(message, 0);
-		String[] header = in.text(MAX_HEADER_BYTES).split(" ", 3);
+		String[] header = readHeader(in);
 		Class<?> type = types.find(header[0].replace(CACHE_PACKAGE_ON_WIRE, CACHE_PACKAGE));
 		return new Decoded(header[0],
 				(type != null) ? payloadsFor(type).decodeRequired(in.readRemaining(), type) : null,
 				(header.length > 1) ? TraceParent.validOrNull(header[1]) : null);
+	}
+
+	/**
+	 * Returns whether an untrusted message is a cache eviction. Reads only the header.
+	 */
+	static boolean isCacheEviction(byte[] message) {
+		try {
+			return readHeader(new ByteReader(message, 0))[0].equals(CACHE_PACKAGE_ON_WIRE + "CacheEviction");
+		}
+		catch (WireException ex) {
+			return false;
+		}
+	}
+
+	private static String[] readHeader(ByteReader in) throws WireException {
+		return in.text(MAX_HEADER_BYTES).split(" ", 3);
 	}
 
 	private PayloadConverter payloadsFor(Class<?> type) {

@@ -98,6 +98,14 @@ public final class MessageChannel {
 	}
 
 	/**
+	 * Sends a copy of a message as soon as there is room. Never blocks or fails.
+	 * @param content the message, which the caller must {@linkplain #send send} later
+	 */
+	void sendEarlyCopy(byte[] content) {
+		this.outbox.enqueueEarlyCopy(content);
+	}
+
+	/**
 	 * Makes the other members report the loss of one message, which this member could not
 	 * send. Never blocks. On the wire, this is an empty message.
 	 */
@@ -141,9 +149,17 @@ public final class MessageChannel {
 			if (message.payload().length == 0) {
 				onMessagesLost(message.sender(), 1);
 			}
-			else {
+			else if (!isReceiverStuck() || !EventFormat.isCacheEviction(message.payload())) {
 				MessageChannel.this.mailbox.put(new Delivery(message.sender(), message.payload()));
 			}
+			else if (MessageChannel.this.lossTracker.recordSkippedEviction(message.sender())) {
+				MessageChannel.this.mailbox.put(new Delivery(message.sender(), null));
+			}
+		}
+
+		/** Back pressure keeps the mailbox of any other receiver at most half full. */
+		private boolean isReceiverStuck() {
+			return MessageChannel.this.mailbox.depth() > MAX_PENDING_MESSAGES / 2;
 		}
 
 		@Override
@@ -175,13 +191,22 @@ public final class MessageChannel {
 		 */
 		void onMessagesLost(String member, long count);
 
+		/**
+		 * Called instead of delivering the cache evictions that arrived while this
+		 * receiver was stuck, unless a loss is reported for the same sender. They are
+		 * skipped because a large transaction would otherwise displace events.
+		 * @param member the name of the sender, untrusted text
+		 */
+		default void onEvictionsSkipped(String member) {
+		}
+
 	}
 
 	/**
-	 * A message for the receiver, or a report of lost ones.
+	 * A message for the receiver, or a report of lost or skipped ones.
 	 *
 	 * @param member the name of the sender
-	 * @param content a message; {@code null} if some were lost
+	 * @param content a message; {@code null} for a report
 	 */
 	private record Delivery(String member, byte @Nullable [] content) {
 	}
@@ -192,11 +217,17 @@ public final class MessageChannel {
 	 */
 	private static final class LossTracker implements Mailbox.OverflowPolicy<Delivery> {
 
+		/** A count of zero means that only evictions were skipped. */
 		private final ConcurrentMap<String, Long> lostCountsBySender = new ConcurrentHashMap<>();
 
 		private Delivery recordLoss(String member, long count) {
 			this.lostCountsBySender.merge(member, count, Long::sum);
 			return new Delivery(member, null);
+		}
+
+		/** Returns {@code false} if a report for this sender is already pending. */
+		private boolean recordSkippedEviction(String member) {
+			return this.lostCountsBySender.putIfAbsent(member, 0L) == null;
 		}
 
 		private void deliver(Delivery delivery, Receiver receiver) {
@@ -205,7 +236,10 @@ public final class MessageChannel {
 				return;
 			}
 			Long count = this.lostCountsBySender.remove(delivery.member());
-			if (count != null) {
+			if (count != null && count == 0) {
+				receiver.onEvictionsSkipped(delivery.member());
+			}
+			else if (count != null) {
 				receiver.onMessagesLost(delivery.member(), count);
 			}
 		}

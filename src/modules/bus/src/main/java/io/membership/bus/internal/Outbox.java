@@ -3,7 +3,10 @@ package io.membership.bus.internal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -25,6 +28,7 @@ import org.slf4j.LoggerFactory;
  * publisher waits instead of overflowing the topic's queue. Messages are held until the
  * {@link FirstContact}. Thread-safe.
  */
+@SuppressWarnings("ArrayAsKeyOfSetOrMap") // A message is identified by its array.
 final class Outbox {
 
 	/**
@@ -35,6 +39,9 @@ final class Outbox {
 
 	/** Estimated memory of a waiting message, excluding its content. */
 	private static final int MESSAGE_OVERHEAD_BYTES = 128;
+
+	/** The share of the early copies, so that neither they nor the publishers starve. */
+	private static final long MAX_EARLY_COPY_BYTES = MAX_BYTES / 2;
 
 	private static final long RETRY_NANOS = 50_000_000L;
 
@@ -54,12 +61,23 @@ final class Outbox {
 	/** The messages that the topic has not accepted yet. */
 	private final Deque<byte[]> queue = new ArrayDeque<>();
 
+	/**
+	 * The early copies that wait for room. They need no limit, because their transactions
+	 * hold the same arrays.
+	 */
+	private final Set<byte[]> waitingEarlyCopies = new LinkedHashSet<>();
+
+	/** The unsent messages that are early copies. */
+	private final Set<byte[]> queuedEarlyCopies = new HashSet<>();
+
 	private final CompletableFuture<@Nullable Void> closeCompleted = new CompletableFuture<>();
 
 	/** Confined to the event loop. */
 	private @Nullable Topic topic;
 
 	private long unsentBytes;
+
+	private long queuedEarlyCopyBytes;
 
 	private int unsentMessages;
 
@@ -110,6 +128,7 @@ final class Outbox {
 		}
 		this.lock.lock();
 		try {
+			this.waitingEarlyCopies.remove(message);
 			long left = timeout.toNanos();
 			while (!this.closed && this.unsentBytes >= MAX_BYTES) {
 				if (left <= 0) {
@@ -129,6 +148,28 @@ final class Outbox {
 		}
 		finally {
 			this.lock.unlock();
+		}
+	}
+
+	/**
+	 * Queues a message as soon as the early copies have room, without blocking. The
+	 * caller must {@linkplain #offer offer} the same array later, which cancels a waiting
+	 * copy.
+	 */
+	void enqueueEarlyCopy(byte[] message) {
+		runWithLock(() -> {
+			this.waitingEarlyCopies.add(message);
+			admitEarlyCopies();
+		});
+	}
+
+	private void admitEarlyCopies() {
+		while (!this.closed && !this.waitingEarlyCopies.isEmpty() && this.queuedEarlyCopyBytes < MAX_EARLY_COPY_BYTES) {
+			byte[] oldest = this.waitingEarlyCopies.iterator().next();
+			this.waitingEarlyCopies.remove(oldest);
+			this.queuedEarlyCopies.add(oldest);
+			this.queuedEarlyCopyBytes += oldest.length + MESSAGE_OVERHEAD_BYTES;
+			enqueueMessage(oldest);
 		}
 	}
 
@@ -197,8 +238,7 @@ final class Outbox {
 		boolean alone = this.firstContact.isIsolated();
 		while (!this.queue.isEmpty()) {
 			byte[] message = this.queue.element();
-			int size = message.length + MESSAGE_OVERHEAD_BYTES;
-			if (!open.send(message, () -> runWithLock(() -> onMessageSent(size)))) {
+			if (!open.send(message, () -> runWithLock(() -> onMessageSent(message)))) {
 				// The topic's queue is full. This happens only if the memory budget makes
 				// that queue smaller than this outbox.
 				this.runtime.schedule(RETRY_NANOS, () -> runWithLock(this::drainToTopic));
@@ -220,7 +260,8 @@ final class Outbox {
 		}
 	}
 
-	private void onMessageSent(int size) {
+	private void onMessageSent(byte[] message) {
+		int size = message.length + MESSAGE_OVERHEAD_BYTES;
 		boolean wasFull = this.unsentBytes >= MAX_BYTES;
 		this.unsentBytes -= size;
 		this.unsentMessages--;
@@ -228,6 +269,10 @@ final class Outbox {
 			// Signal in a later task, when the topic has sent the rest of its batch.
 			// Otherwise, a blocked publisher would wake up for each message.
 			this.runtime.execute(() -> runWithLock(this.notFull::signalAll));
+		}
+		if (this.queuedEarlyCopies.remove(message)) {
+			this.queuedEarlyCopyBytes -= size;
+			admitEarlyCopies();
 		}
 	}
 

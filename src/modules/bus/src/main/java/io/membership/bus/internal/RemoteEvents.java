@@ -7,10 +7,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
+import io.membership.bus.internal.cache.EvictionsSkipped;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.internal.InternalMemberlist;
@@ -172,7 +174,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	public void onApplicationEvent(ApplicationEvent event) {
 		Object payload = (event instanceof PayloadApplicationEvent<?> published) ? published.getPayload() : event;
 		if (!(event instanceof ReceivedRemoteEvent) && RemoteEventTypes.isRemote(payload.getClass())) {
-			send(payload, event.getSource());
+			send(payload, (message) -> AfterCommit.send(message, event.getSource()));
 		}
 		else if (event instanceof ContextClosedEvent close && close.getApplicationContext() == this.context) {
 			awaitReleaseOfHeldEvents();
@@ -226,19 +228,20 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	}
 
 	/**
-	 * Sends an event to all other members, after the commit if a transaction is in
-	 * progress. Blocks while they do not keep up.
-	 * @throws IllegalArgumentException if it cannot be encoded or exceeds 1 MiB
+	 * Sends a cache eviction to all other members now, because another transaction may
+	 * already have committed the change. Sends it again when the current transaction
+	 * ends, because they may have cached the old value in the meantime. Blocks while they
+	 * do not keep up, but not in an open transaction, which may hold database locks.
 	 * @throws IllegalStateException if the send queue stays full for ten seconds
 	 */
-	public void send(Object event) {
-		send(event, null);
+	public void sendEviction(Object eviction) {
+		send(eviction, OutgoingEvent::sendNowAndAtTheEnd);
 	}
 
-	private void send(Object event, @Nullable Object source) {
+	private void send(Object event, Consumer<OutgoingEvent> sender) {
 		String type = event.getClass().getName();
 		this.observer.observePublish(type, (traceParent) -> {
-			AfterCommit.send(new OutgoingEvent(type, this.format.encode(event, traceParent)), source);
+			sender.accept(new OutgoingEvent(type, this.format.encode(event, traceParent)));
 			return CompletableFuture.completedFuture(null);
 		}).join();
 	}
@@ -288,6 +291,16 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			catch (IllegalStateException ex) {
 				open.sendLossMarker();
 				throw ex;
+			}
+		}
+
+		private void sendNowAndAtTheEnd() {
+			MessageChannel open = RemoteEvents.this.channel;
+			if (!AfterCommit.repeatAtTheEnd(this)) {
+				send();
+			}
+			else if (open != null) {
+				open.sendEarlyCopy(this.message);
 			}
 		}
 
@@ -346,6 +359,11 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 						SafeText.of(member), this.lossWarningRateLimit.takeSuppressed());
 			}
 			RemoteEvents.this.context.publishEvent(new RemoteEventsLostEvent(RemoteEvents.this, member, count));
+		}
+
+		@Override
+		public void onEvictionsSkipped(String member) {
+			RemoteEvents.this.context.publishEvent(new EvictionsSkipped(member));
 		}
 
 	}

@@ -12,15 +12,18 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Holds the messages of a thread-bound transaction until it commits. Runs before all
- * other synchronizations, so that their messages follow those of the transaction. Loaded
- * only if spring-tx is on the class path.
+ * Holds the messages of a thread-bound transaction until it commits, and its evictions
+ * until it ends. Runs before all other synchronizations, so that their messages follow
+ * those of the transaction. Loaded only if spring-tx is on the class path.
  */
 final class ThreadSynchronization implements TransactionSynchronization, PriorityOrdered {
 
 	private static final ThreadLocal<@Nullable ThreadSynchronization> current = new ThreadLocal<>();
 
 	private final List<Message> messages = new ArrayList<>();
+
+	/** Sent before the messages, whose listeners may read the cache. */
+	private final List<Message> evictions = new ArrayList<>();
 
 	/** The number of messages at each savepoint. A missing entry means zero. */
 	private final IdentityHashMap<Object, Integer> messageCountsBySavepoint = new IdentityHashMap<>(1);
@@ -37,6 +40,12 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 	static boolean deferUntilCommit(Message message) {
 		ThreadSynchronization transaction = getOrRegister();
 		return transaction != null && !transaction.committed && transaction.messages.add(message);
+	}
+
+	/** Returns {@code false} if there is no open transaction. */
+	static boolean repeatAtTheEnd(Message eviction) {
+		ThreadSynchronization transaction = getOrRegister();
+		return transaction != null && !transaction.committed && transaction.evictions.add(eviction);
 	}
 
 	/** Returns the synchronization of the current transaction, if there is one. */
@@ -85,8 +94,8 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 	@Override
 	public void afterCommit() {
 		this.committed = true;
-		this.messages.forEach(Message::sendOrLogFailure);
-		this.messages.clear();
+		sendAndClear(this.evictions);
+		sendAndClear(this.messages);
 	}
 
 	@Override
@@ -95,6 +104,7 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 		if (current.get() == this) {
 			current.remove();
 		}
+		sendAndClear(this.evictions);
 		if (status == STATUS_COMMITTED) {
 			// Spring does not call afterCommit() on a synchronization that was registered
 			// during that phase, so send its messages now.
@@ -103,6 +113,11 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 		else if (status == STATUS_UNKNOWN) {
 			this.messages.forEach(Message::onUnknownOutcome);
 		}
+	}
+
+	private static void sendAndClear(List<Message> held) {
+		held.forEach(Message::sendOrLogFailure);
+		held.clear();
 	}
 
 }

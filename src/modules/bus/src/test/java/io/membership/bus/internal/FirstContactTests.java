@@ -25,6 +25,7 @@ import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.support.GenericApplicationContext;
 
@@ -148,14 +149,14 @@ class FirstContactTests implements MessageChannel.Receiver {
 				new RemoteEventTypes(getClass().getClassLoader(), List.of()),
 				new PayloadConverter(new JacksonPayloadCodec()));
 		events.start();
-		events.send(new Changed("held"));
+		events.onApplicationEvent(new PayloadApplicationEvent<>(this, new Changed("held")));
 		Thread closing = new Thread(() -> events.onApplicationEvent(new ContextClosedEvent(context)));
 		closing.start();
 		await("the wait for the seeds").until(closing::getState, Thread.State.WAITING::equals);
 		this.world.heal();
 		this.world.advance(Duration.ofSeconds(4));
 		await("the end of the wait").until(() -> !closing.isAlive());
-		events.send(new Changed("last"));
+		events.onApplicationEvent(new PayloadApplicationEvent<>(this, new Changed("last")));
 		CompletableFuture<Integer> receivedAtStop = new CompletableFuture<>();
 		events.stop(() -> receivedAtStop.complete(this.received.size()));
 		assertThat(this.world.await(receivedAtStop)).as("two events on three members").isEqualTo(6);

@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -33,6 +33,7 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.event.TransactionalEventListenerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.CollectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -40,14 +41,16 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.springframework.transaction.support.TransactionSynchronizationManager.registerSynchronization;
 
-/** When the events of a transaction on H2 reach another member. */
+/** When the events and evictions of a transaction on H2 reach another member. */
 class TransactionTests {
 
 	private static final String[] REFUSAL = { "[count]", "@JsonProperty" };
 
+	private static final Changed EVICTION = new Changed("eviction");
+
 	private final SimulatedApplications applications = new SimulatedApplications();
 
-	private final ConfigurableApplicationContext sender = this.applications.start(0, MessageObserver.NONE,
+	private final AbstractApplicationContext sender = this.applications.start(0, MessageObserver.NONE,
 			TransactionManagerPostProcessor.class, TransactionalEventListenerFactory.class, Application.class);
 
 	private DataSourceTransactionManager manager = this.sender.getBean(DataSourceTransactionManager.class);
@@ -174,6 +177,68 @@ class TransactionTests {
 	}
 
 	@Test
+	void anEvictionIsRepeatedBeforeTheEventsOfItsTransaction() {
+		commit(Propagation.REQUIRED, () -> {
+			publish("a");
+			rollBack(Propagation.NESTED, this::evict);
+			assertThat(received()).isEqualTo("eviction");
+		});
+		assertThat(received()).isEqualTo("eviction eviction a");
+	}
+
+	@Test
+	void anEvictionIsRepeatedAfterACommitWithAnUnknownOutcome() {
+		assertThatExceptionOfType(TransactionSystemException.class)
+			.isThrownBy(() -> commit(Propagation.REQUIRED, () -> {
+				evict();
+				assertThat(received()).isEqualTo("eviction");
+				breakConnection();
+			}));
+		assertThat(received()).isEqualTo("eviction eviction");
+	}
+
+	@Test
+	void anEvictionIsSentOnceIfItsTransactionEndsBeforeTheQueueHasRoom() {
+		Changed large = new Changed("x".repeat(300_000));
+		rollBack(Propagation.REQUIRED, () -> {
+			events().sendEviction(large);
+			commit(Propagation.REQUIRES_NEW, this::evict);
+			assertThat(this.applications.received()).containsExactly(large, EVICTION);
+		});
+	}
+
+	@Test
+	void aFullQueueNeitherHoldsUpAnOpenTransactionNorDropsItsEviction() {
+		Changed large = new Changed("x".repeat(600_000));
+		this.sender.publishEvent(large);
+		commit(Propagation.REQUIRED, () -> {
+			// nothing leaves the queue during this call, so a wait for room would fail
+			evict();
+			assertThat(this.applications.received()).containsExactly(large, EVICTION);
+		});
+		assertThat(this.applications.received()).containsExactly(large, EVICTION, EVICTION);
+	}
+
+	@Test
+	void theEvictionsOfAnOpenTransactionLeaveRoomForOtherPublishers() {
+		Changed large = new Changed("x".repeat(200_000));
+		rollBack(Propagation.REQUIRED, () -> {
+			IntStream.range(0, 3).forEach((i) -> events().sendEviction(large));
+			commit(Propagation.NOT_SUPPORTED, () -> publish("a"));
+			assertThat(this.applications.received()).containsExactly(large, large, new Changed("a"), large);
+		});
+	}
+
+	@Test
+	void anEvictionFromAfterCommitIsSentOnceAndBeforeLaterEvents() {
+		commit(Propagation.REQUIRED, () -> in("afterCommit", () -> {
+			evict();
+			publish("a");
+		}));
+		assertThat(received()).isEqualTo("eviction a");
+	}
+
+	@Test
 	void aCommitThatTurnsIntoARollbackSendsNothing() {
 		assertThatExceptionOfType(UnexpectedRollbackException.class)
 			.isThrownBy(() -> commit(Propagation.REQUIRED, () -> rollBack(Propagation.REQUIRED, () -> publish("a"))));
@@ -260,6 +325,14 @@ class TransactionTests {
 
 	private void publish(String name) {
 		this.sender.publishEvent(new Changed(name));
+	}
+
+	private void evict() {
+		events().sendEviction(EVICTION);
+	}
+
+	private RemoteEvents events() {
+		return CollectionUtils.findValueOfType(this.sender.getApplicationListeners(), RemoteEvents.class);
 	}
 
 	private void publishAndLook(String name) {

@@ -176,7 +176,7 @@ final class CacheKeys {
 			}
 			return composite.fromParts().apply(parts);
 		}
-		throw new IllegalArgumentException("this member has not used the type " + name + " in a key");
+		throw new IllegalArgumentException("this member has not used the type " + name + " in a key yet");
 	}
 
 	private @Nullable Type typeOf(Object key) {

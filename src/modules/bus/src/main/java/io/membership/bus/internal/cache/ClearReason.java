@@ -6,7 +6,9 @@ enum ClearReason {
 	/** The key of an eviction could not be encoded or decoded. */
 	UNSUPPORTED_KEY,
 
-	/** Remote events were lost, or a sender reported evictions that it did not send. */
+	/**
+	 * Remote events were lost, or evictions were skipped by their sender or this member.
+	 */
 	MISSED_EVICTIONS,
 
 	/** A member with the same scope joined, left, failed or restarted. */

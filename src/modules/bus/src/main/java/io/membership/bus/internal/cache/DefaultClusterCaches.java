@@ -33,6 +33,7 @@ import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.util.ClassUtils;
@@ -157,7 +158,7 @@ public final class DefaultClusterCaches
 			encoded = (key != null) ? this.keyCodec.encode(key) : null;
 		}
 		catch (IllegalArgumentException ex) {
-			reportUnsupportedKey(cache, "the other members", ex);
+			reportUnsupportedKey(Level.WARN, cache, "the other members", ex);
 		}
 		this.hasSentEviction = true;
 		this.eventSender.accept(new CacheEviction(this.scope, cache, encoded));
@@ -201,6 +202,12 @@ public final class DefaultClusterCaches
 			clearLocalCaches(ClearReason.MISSED_EVICTIONS,
 					"events from " + SafeText.of(lost.getMember()) + " were lost");
 		}
+		else if (event instanceof PayloadApplicationEvent<?> local
+				&& local.getPayload() instanceof EvictionsSkipped skipped
+				&& !this.isMemberOutOfScope.test(skipped.member())) {
+			clearLocalCaches(ClearReason.MISSED_EVICTIONS,
+					"too many from " + SafeText.of(skipped.member()) + " were waiting for a listener");
+		}
 		else if (event instanceof ReceivedRemoteEvent<?> received) {
 			if (received.getPayload() instanceof CacheEviction eviction && this.scope.equals(eviction.scope())) {
 				applyRemoteEviction(eviction);
@@ -223,16 +230,18 @@ public final class DefaultClusterCaches
 			key = (eviction.key() != null) ? this.keyCodec.decode(eviction.key()) : null;
 		}
 		catch (IllegalArgumentException ex) {
-			reportUnsupportedKey(local.name(), "this member", ex);
+			// The sender has checked the key, so there is nothing to correct. This member
+			// has not used its type yet, or has another version of that type.
+			reportUnsupportedKey(Level.INFO, local.name(), "this member", ex);
 		}
 		local.evictLocally(key);
 	}
 
-	private void reportUnsupportedKey(String cache, String where, IllegalArgumentException cause) {
+	private void reportUnsupportedKey(Level level, String cache, String where, IllegalArgumentException cause) {
 		this.clearCountsByReason.incrementAndGet(ClearReason.UNSUPPORTED_KEY.ordinal());
 		String problem = SafeText.of(String.valueOf(cause.getMessage()));
 		boolean first = this.loggedWarnings.size() < MAX_WARNINGS && this.loggedWarnings.add(cache + " " + problem);
-		logger.atLevel(first ? Level.WARN : Level.DEBUG)
+		logger.atLevel(first ? level : Level.DEBUG)
 			.log("Clearing the whole cache '{}' on {} instead of evicting one key: {}", cache, where, problem);
 	}
 

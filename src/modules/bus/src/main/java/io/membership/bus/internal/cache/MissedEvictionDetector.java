@@ -157,7 +157,8 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 		this.pendingRepeats.forEach((delay, since) -> {
 			if (now - this.lastDeparture >= delay || now - since >= 2 * delay) {
 				this.pendingRepeats.compute(delay, (key, old) -> (now - this.lastDeparture < delay) ? now : null);
-				this.caches.clearLocalCaches(ClearReason.MEMBERSHIP_CHANGE, "a task may have outlasted its member");
+				this.caches.clearLocalCaches(ClearReason.MEMBERSHIP_CHANGE,
+						"a routine precaution after a departure, in case that instance still changed data");
 			}
 		});
 	}

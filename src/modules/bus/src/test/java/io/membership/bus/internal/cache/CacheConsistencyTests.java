@@ -133,6 +133,17 @@ class CacheConsistencyTests {
 	}
 
 	@Test
+	void aKeyOfATypeThatAMemberHasNotUsedYetClearsItsCacheWithoutAWarning(CapturedOutput output) {
+		Shops.caffeine(this.two.cache()).put(KEY, 0);
+		raiseElsewhere();
+		assertThat(Shops.caffeine(this.two.cache()).asMap()).isEmpty();
+		assertThat(output.getAll().lines()).filteredOn((line) -> line.contains("has not used the type"))
+			.singleElement()
+			.asString()
+			.contains("INFO");
+	}
+
+	@Test
 	void anotherApplicationKeepsItsCacheOfTheSameName() {
 		Shops.Shop other = join("other", "billing", new CaffeineCacheManager());
 		other.price(0);
@@ -186,26 +197,24 @@ class CacheConsistencyTests {
 	}
 
 	@Test
-	void cachePutKeepsTheNewValueAndEvictsOnTheOtherMembersAfterTheCommit() {
+	void cachePutKeepsTheNewValueAndEvictsOnTheOtherMembers() {
 		this.two.price(0);
-		this.shops.inTransaction(true, () -> {
-			this.one.prices().raiseAndPut(KEY, Shops.NOTHING);
-			this.shops.concurrently(this.shops::settle);
-			assertThat(this.two.has(0)).isTrue();
-		});
+		this.shops.inTransaction(true, () -> this.one.prices().raiseAndPut(KEY, Shops.NOTHING));
 		this.shops.settle();
 		assertThat(this.one.cache().get(KEY, Integer.class)).isEqualTo(1);
 		assertThat(this.two.price(0)).isEqualTo(1);
 	}
 
-	@Test
-	void otherMembersEvictAfterTheCommit() {
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void otherMembersEvictImmediatelyAndAgainWhenTheTransactionEnds(boolean commit) {
 		this.two.price(0);
 		this.two.price(1);
-		this.shops.inTransaction(true, () -> {
+		this.shops.inTransaction(commit, () -> {
 			this.one.caches().evict("prices", KEY);
 			this.shops.concurrently(this.shops::settle);
-			assertThat(this.two.has(0)).isTrue();
+			assertThat(this.two.has(0)).isFalse();
+			this.shops.concurrently(() -> this.two.price(0));
 		});
 		this.shops.settle();
 		assertThat(List.of(this.two.has(0), this.two.has(1))).containsExactly(false, true);
@@ -237,15 +246,6 @@ class CacheConsistencyTests {
 		});
 		assertThat(List.of(this.one.price(0), this.one.price(1))).containsOnly(0);
 		assertThat(this.one.has(2)).as("a value that was loaded without an eviction").isFalse();
-	}
-
-	@Test
-	void theWriterEvictsAValueThatWasCachedBeforeTheCommit() {
-		this.shops.inTransaction(true, () -> {
-			this.one.raise(0);
-			this.shops.concurrently(() -> assertThat(this.one.price(0)).isZero());
-		});
-		assertThat(this.one.price(0)).isEqualTo(1);
 	}
 
 	@Test
@@ -470,7 +470,7 @@ class CacheConsistencyTests {
 			this.two.price(0);
 			this.world.advance(Duration.ofSeconds(20));
 		}
-		assertThat(output).contains("a task may have outlasted its member");
+		assertThat(output).contains("routine precaution");
 	}
 
 	@Test

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -20,6 +21,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -36,7 +38,7 @@ final class Shops implements AutoCloseable {
 
 	final SimulatedCluster world;
 
-	private final DataSource database = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID());
+	final DataSource database = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID());
 
 	/** The database exists while it has a connection. */
 	private final SingleConnectionDataSource keepAlive = new SingleConnectionDataSource(
@@ -59,21 +61,23 @@ final class Shops implements AutoCloseable {
 		return create(member, "shop", new CaffeineCacheManager()).start();
 	}
 
-	Shop create(SimulatedMember member, String scope, CacheManager manager) {
+	Shop create(SimulatedMember member, String scope, CacheManager manager, Class<?>... components) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		RemoteEvents events = new RemoteEvents(context, member.cluster(), MessageObserver.NONE,
 				new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())),
 				new PayloadConverter(new JacksonPayloadCodec()));
-		DefaultClusterCaches caches = new DefaultClusterCaches(scope, Set.of("prices"), events::send);
+		DefaultClusterCaches caches = new DefaultClusterCaches(scope, Set.of("prices"), events::sendEviction);
 		context.addApplicationListener(events);
 		context.addApplicationListener(caches);
 		context.registerBean(CacheManagerPostProcessor.class, () -> new CacheManagerPostProcessor(() -> caches));
 		context.registerBean(CacheManager.class, () -> manager);
 		context.registerBean(Prices.class, () -> new Prices(this.database));
 		context.register(Caching.class);
+		Stream.of(components).forEach(context::register);
 		context.refresh();
 		this.contexts.add(context);
-		return new Shop(member, events, caches, context.getBean(CacheManager.class), context.getBean(Prices.class));
+		return new Shop(member, events, caches, context.getBean(CacheManager.class), context.getBean(Prices.class),
+				context);
 	}
 
 	void inTransaction(boolean commit, Runnable work) {
@@ -112,7 +116,7 @@ final class Shops implements AutoCloseable {
 	}
 
 	record Shop(SimulatedMember member, RemoteEvents events, DefaultClusterCaches caches, CacheManager manager,
-			Prices prices) {
+			Prices prices, ApplicationContext context) {
 
 		Shop start() {
 			this.events.start();

@@ -5,6 +5,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -29,10 +30,9 @@ class TransactionalEvictionTests {
 		this.shops.close();
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void anEvictionIsSentAfterTheCommitAndNeverAfterARollback(Decorator decorator) {
-		Runnable evict = start(decorator);
+	@Test
+	void aDecoratorAroundTheBeanDefersTheEvictionUntilTheCommit() {
+		Runnable evict = start(Decorator.OUTSIDE);
 		this.shops.inTransaction(false, evict);
 		assertThat(isStillCached()).isTrue();
 		this.shops.inTransaction(true, () -> {
