@@ -205,6 +205,47 @@ class MemberLifecycleTests extends ClusterScenario {
 			.containsExactly(MemberChange.JOINED, MemberChange.LEFT, MemberChange.REAPED);
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void theOnlySurvivorHasRemovedAPrunedMemberWhenTheForcedLeaveCompletes(boolean failed) {
+		form(2);
+		if (failed) {
+			node(1).crash();
+		}
+		else {
+			node(1).stop();
+		}
+		run(30);
+		node(0).clearEvents();
+		CompletableFuture<?> pruned = node(0).cluster().forceLeave("n1", true);
+		// Without peers, the call completes in its first task, and a real caller can
+		// resume before any timer. Only the next task sees that moment in virtual time.
+		CompletableFuture<Boolean> stillListed = node(0).cluster().forget("n1");
+		finish(pruned);
+		assertThat(finish(stillListed)).as("n1 is still listed").isFalse();
+		run(60);
+		assertThat(node(0).changesOf("n1"))
+			.isEqualTo(failed ? List.of(MemberChange.LEFT, MemberChange.REAPED) : List.of(MemberChange.REAPED));
+	}
+
+	@Test
+	void aPruneIsRelayedForALimitedTimeAndDoesNotBringTheMemberBack() {
+		form(5);
+		this.nodes.remove(4).crash();
+		run(30);
+		this.nodes.forEach(SimulatedMember::clearEvents);
+		this.simulation.network().cut(node(0).address(), node(3).address());
+		finish(node(0).cluster().forceLeave("n4", true));
+		run(10);
+		this.simulation.network().restore(node(0).address(), node(3).address());
+		SentMessages sent = new SentMessages(this.simulation);
+		run(1);
+		assertThat(sent.serfMessages()).isEmpty();
+		run(10 * 60);
+		assertThat(this.nodes).allSatisfy(
+				(node) -> assertThat(node.changesOf("n4")).containsExactly(MemberChange.LEFT, MemberChange.REAPED));
+	}
+
 	@Test
 	void aForcedLeaveWithPruneForgetsALeavingMemberOnceItIsGone() {
 		form(3);
