@@ -315,6 +315,10 @@ class MemberLifecycleTests extends ClusterScenario {
 				(config) -> config.withTags(Map.of("build", "118", "canary", "yes")));
 		finish(before.join(node(2)));
 		run(5);
+		// Without an announcement, the leave can overtake its intent, and a peer then
+		// reports no update.
+		finish(before.cluster().announceLeave());
+		run(1);
 		leave(before);
 		run(10);
 		SimulatedMember after = startAt("billing", address, (config) -> config.withTags(Map.of("build", "119")));
