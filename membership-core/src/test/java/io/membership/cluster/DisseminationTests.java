@@ -137,18 +137,23 @@ class DisseminationTests extends ClusterScenario {
 	@Test
 	void aNewMemberRepeatsAFailedExchangeAfterItsJoin() {
 		form(5, (config) -> config, (gossip) -> gossip.withPushPull((each) -> each.withInterval(Duration.ZERO)));
-		SimulatedMember late = start("late", (config) -> config);
+		// Neither a timer nor a failed probe may start another exchange.
+		SimulatedMember late = start("late", (config) -> config,
+				(gossip) -> gossip.withPushPull((each) -> each.withInterval(Duration.ZERO))
+					.withProbe((each) -> each.withInterval(Duration.ofDays(1))));
 		finish(late.join(node(0)));
-		// it misses a leave, and its second exchange is refused
+		// It misses an update, and its second exchange is refused. All peers stay up,
+		// because the repeated exchange goes to a random one.
 		this.simulation.network().inbound(late.address(), LinkConditions.GOOD.withPacketsBlocked());
 		this.simulation.network().outbound(late.address(), LinkConditions.GOOD.withoutRoute());
-		node(4).stop();
+		node(4).setTags(Map.of("role", "web"));
 		awaitAsserted(() -> assertThat(
 				InternalMemberlist.of(late.memberlist()).metrics().count(MemberlistMetrics.Counter.PUSH_PULLS_FAILED))
 			.isPositive(), 3);
+		assertThat(late.view("n4").orElseThrow().tags()).isEmpty();
 		this.simulation.network().outbound(late.address(), null);
 		this.world.advance(Duration.ofMillis(2100));
-		assertThat(late.statusOf("n4")).isEqualTo(MemberStatus.LEFT);
+		assertThat(late.view("n4").orElseThrow().tags()).containsEntry("role", "web");
 	}
 
 	@Test
