@@ -195,7 +195,8 @@ class EncryptionInteropTests {
 			assertThat(outside.join(inside.joinAddress())).isZero();
 		}
 		catch (GoPeerException ex) {
-			assertThat(ex).hasMessageContaining("Failed to join");
+			// The wording differs between versions of memberlist, but names the seed.
+			assertThat(ex).hasMessageContaining(inside.address().getAddress().getHostAddress());
 		}
 		assertThat(outside.alive()).containsExactly("outside");
 		assertThat(inside.stateOf("outside")).isEqualTo("unknown");

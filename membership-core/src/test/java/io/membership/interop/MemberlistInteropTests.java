@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.membership.testing.GoPeerException;
 import io.membership.testing.RequiresGoMemberlist;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -166,8 +167,14 @@ class MemberlistInteropTests {
 			assertThat(probe.payload()).isEqualTo("pong of b");
 		}));
 		b.kill();
-		assertThatThrownBy(() -> a.ping("b"))
-			.hasMessageContaining((pinger == Kind.GO) ? "No response from node b" : "'b' did not answer");
+		if (pinger == Kind.GO) {
+			// The error must be memberlist's, in any wording, and not our Go program's.
+			assertThatThrownBy(() -> a.ping("b")).isInstanceOf(GoPeerException.class)
+				.hasMessageNotContainingAny("no live member", "panic");
+		}
+		else {
+			assertThatThrownBy(() -> a.ping("b")).hasMessageContaining("'b' did not answer");
+		}
 	}
 
 	@ParameterizedTest

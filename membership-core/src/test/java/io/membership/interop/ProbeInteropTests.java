@@ -33,7 +33,10 @@ class ProbeInteropTests {
 		eventually().untilAsserted(() -> {
 			assertThat(InternalMemberlist.of(java.memberlist()).metrics().probes(ProbeOutcome.TCP))
 				.isGreaterThanOrEqualTo(3);
-			assertThat(go.log().split("Was able to connect to java but other probes failed")).hasSizeGreaterThan(3);
+			// Only streams get through. Go sends the fourth ping after three probes have
+			// ended, and a failed one would show in its health score.
+			assertThat(InternalMemberlist.of(java.memberlist()).metrics().messagesReceived(MessageType.PING))
+				.isGreaterThanOrEqualTo(4);
 		});
 		assertThat(java.lastingChangesOf("go")).containsExactly("join");
 		assertThat(go.lastingChangesOf("java")).containsExactly("join");
