@@ -16,15 +16,20 @@ import org.springframework.util.ClassUtils;
 /**
  * Changes some Spring Cloud defaults; the application's settings take precedence.
  * <p>
- * The load balancer's zone defaults to the member's {@code zone} tag, unless Eureka
- * supplies a zone. The module's properties are excluded from refresh, even if the
- * application excludes additional classes.
+ * The load balancer's zone defaults to the zone that the application registers: its
+ * {@code zone} metadata, or else the member's tag. A zone in the metadata of an enabled
+ * Eureka client takes precedence. The module's properties are excluded from refresh, even
+ * if the application excludes additional classes.
  */
 final class SpringCloudDefaultsEnvironmentPostProcessor implements EnvironmentPostProcessor, Ordered {
 
 	private static final String LOAD_BALANCER_ZONE_PROPERTY = "spring.cloud.loadbalancer.zone";
 
 	private static final String ZONE_TAG_PROPERTY = "membership.tags.zone";
+
+	private static final String ZONE_METADATA_PROPERTY = "membership.services.registration.metadata.zone";
+
+	private static final String EUREKA_CLASS = "org.springframework.cloud.netflix.eureka.EurekaInstanceConfigBean";
 
 	private static final String LOAD_BALANCER_CLASS = "org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager";
 
@@ -38,17 +43,27 @@ final class SpringCloudDefaultsEnvironmentPostProcessor implements EnvironmentPo
 		}
 		ClassLoader classes = application.getClassLoader();
 		NeverRefreshable.addClasses(environment, classes, NEVER_REFRESHABLE_CLASSES);
+		String source = environment.containsProperty(ZONE_METADATA_PROPERTY) ? ZONE_METADATA_PROPERTY
+				: ZONE_TAG_PROPERTY;
 		if (ClassUtils.isPresent(LOAD_BALANCER_CLASS, classes)
 				&& environment.getProperty("membership.services.enabled", Boolean.class, true)
-				&& environment.containsProperty(ZONE_TAG_PROPERTY)
-				&& !environment.containsProperty(LOAD_BALANCER_ZONE_PROPERTY)
-				&& !environment.containsProperty("eureka.instance.metadata-map.zone")) {
-			// Use a placeholder instead of reading the tag here, so that an invalid value
-			// is reported later, as an error in the tag's property.
-			DefaultPropertiesPropertySource.addOrMerge(
-					Map.of(LOAD_BALANCER_ZONE_PROPERTY, "${" + ZONE_TAG_PROPERTY + "}"),
+				&& environment.containsProperty(source) && !environment.containsProperty(LOAD_BALANCER_ZONE_PROPERTY)
+				&& !eurekaSuppliesZone(environment, classes)) {
+			// Use a placeholder instead of reading the zone here, so that an invalid
+			// value is reported later, as an error in the original property.
+			DefaultPropertiesPropertySource.addOrMerge(Map.of(LOAD_BALANCER_ZONE_PROPERTY, "${" + source + "}"),
 					environment.getPropertySources());
 		}
+	}
+
+	/**
+	 * The property alone is not enough. It often remains in a shared configuration after
+	 * the client is removed or disabled, and the load balancer would then have no zone.
+	 */
+	private static boolean eurekaSuppliesZone(ConfigurableEnvironment environment, ClassLoader classes) {
+		return ClassUtils.isPresent(EUREKA_CLASS, classes)
+				&& environment.getProperty("eureka.client.enabled", Boolean.class, true)
+				&& environment.containsProperty("eureka.instance.metadata-map.zone");
 	}
 
 	@Override

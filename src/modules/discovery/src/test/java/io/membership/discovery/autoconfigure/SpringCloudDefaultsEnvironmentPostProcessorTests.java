@@ -27,6 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.PropertySource;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.core.type.filter.RegexPatternTypeFilter;
@@ -40,11 +41,29 @@ class SpringCloudDefaultsEnvironmentPostProcessorTests {
 
 	private final MockEnvironment environment = new MockEnvironment().withProperty("membership.tags.zone", "a");
 
+	/** {@code OtherRegistryTests} covers applications that have the Eureka client. */
 	@Test
-	void theZoneThatEurekaSuppliesIsKept() {
+	void theZonePropertyOfEurekaIsIgnoredWithoutItsClient() {
 		this.environment.setProperty("eureka.instance.metadata-map.zone", "b");
 		process(new SpringApplication());
-		assertThat(this.environment.containsProperty(PROPERTY)).isFalse();
+		assertThat(this.environment.getProperty(PROPERTY)).isEqualTo("a");
+	}
+
+	@Test
+	void theZoneMetadataOverridesTheTagAsInTheRegistration() {
+		this.environment.setProperty("membership.services.registration.metadata.zone", "b");
+		process(new SpringApplication());
+		assertThat(this.environment.getProperty(PROPERTY)).isEqualTo("b");
+	}
+
+	@Test
+	void theZoneMetadataNeedsNoTagAndCanBeAnEnvironmentVariable() {
+		MockEnvironment untagged = new MockEnvironment();
+		untagged.getPropertySources()
+			.addFirst(new SystemEnvironmentPropertySource("systemEnvironment",
+					Map.of("MEMBERSHIP_SERVICES_REGISTRATION_METADATA_ZONE", "b")));
+		new SpringCloudDefaultsEnvironmentPostProcessor().postProcessEnvironment(untagged, new SpringApplication());
+		assertThat(untagged.getProperty(PROPERTY)).isEqualTo("b");
 	}
 
 	@ParameterizedTest

@@ -16,6 +16,8 @@ import io.membership.testing.RequiresProgram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 import org.springframework.web.client.RestClient;
@@ -92,6 +94,23 @@ class OtherRegistryTests {
 					assertThat(all).doesNotContain("" + production.httpPort());
 				}
 			}
+		}
+	}
+
+	/** The client supplies the zone without a server, so the instances are static. */
+	@ParameterizedTest
+	@CsvSource({ "true, 1001", "false, 1002" })
+	void theZoneOfEurekaOverridesTheTagOnlyWhileItsClientIsEnabled(boolean enabled, String port) {
+		String stock = "spring.cloud.discovery.client.simple.instances.stock";
+		Map<String, Object> properties = Map.of("eureka.client.enabled", enabled,
+				"spring.cloud.loadbalancer.configurations", "zone-preference", "eureka.instance.metadata-map.zone",
+				"east", "membership.tags.zone", "west", stock + "[0].uri", "http://localhost:1001",
+				stock + "[0].metadata.zone", "east", stock + "[1].uri", "http://localhost:1002",
+				stock + "[1].metadata.zone", "west");
+		try (Applications applications = new Applications()) {
+			ApplicationProcess caller = applications.start("eureka", DiscoveryApplication.class,
+					with(properties, "eureka.client.register-with-eureka", "eureka.client.fetch-registry"));
+			assertThat(caller.http().get("calls").valueStream().map(JsonNode::asString)).containsExactly(port);
 		}
 	}
 
