@@ -77,6 +77,44 @@ class SlowStartJobTests {
 		assertThat(alone.startableJobs()).isEqualTo(KEYS);
 	}
 
+	/** As in a test, whose other members join once the application is running. */
+	@Test
+	void aLoneInstanceKeepsRunningItsJobsWhenAMemberWithoutJobsJoins() {
+		Instance alone = new Instance(this.cluster.start("alone"));
+		this.cluster.advance(Duration.ofMillis(100));
+		alone.startScheduling();
+		join("other", alone);
+		assertRunsAllJobs(alone, Duration.ofSeconds(5));
+	}
+
+	/** The other instance knows nothing of the seed's jobs until the report arrives. */
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 300, 900 })
+	void aLoneInstanceAndANewOneWithTheSameJobsNeverStartTheSameJob(int millisOfPacketLoss) {
+		Instance seed = new Instance(this.cluster.start("healthy"));
+		this.cluster.advance(Duration.ofMillis(100));
+		seed.startScheduling();
+		Instance other = new Instance(join("slow", seed));
+		other.startScheduling();
+		this.cluster.advance(Duration.ofMillis(850));
+		this.cluster.loss(1);
+		this.cluster.simulation().after(Duration.ofMillis(millisOfPacketLoss), () -> this.cluster.loss(0));
+		assertThatSomeJobsMoveTo(other);
+	}
+
+	@Test
+	void aLoneInstanceWaitsForThePreviousOwnerOnceItHasSeenThatOneJoin() {
+		Instance owner = startHealthy();
+		Instance alone = new Instance(this.cluster.start("slow"));
+		this.cluster.advance(Duration.ofMillis(100));
+		this.cluster.await(owner.member.join(alone.member));
+		this.cluster.advance(Duration.ofMillis(800));
+		alone.startScheduling();
+		this.cluster.simulation().network().latency(Duration.ofMillis(200), Duration.ofMillis(200));
+		this.cluster.advance(Duration.ofMillis(100));
+		assertThatSomeJobsMoveTo(alone);
+	}
+
 	@Test
 	void aMemberThatCannotFetchTheLatestRunsTakesNoJob() {
 		Instance healthy = startHealthy();
