@@ -9,16 +9,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
+import io.membership.MemberStatus;
 import io.membership.bus.RemoteEvent;
+import io.membership.jobs.OnOwner;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.testing.DocumentExamples;
 import io.membership.testing.Drain;
+import io.membership.testing.JsonApi;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.AfterAll;
@@ -35,13 +41,22 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.annotation.Order;
-import org.springframework.core.task.TaskRejectedException;
 import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.config.annotation.web.configurers.CsrfConfigurer;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.awaitLatch;
@@ -53,6 +68,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Closes an application whose listeners use the reference's {@code ListenerPool}. */
 @Tag("ci")
 class ListenerPoolExampleTests {
+
+	private static final int REQUESTS = 5;
+
+	private static final int JOB_STEPS = 20;
 
 	private static URLClassLoader loader;
 
@@ -111,28 +130,76 @@ class ListenerPoolExampleTests {
 				"as a remote event"));
 	}
 
+	@Test
+	void requestsAndAJobPublishToThePoolDuringTheDrain() {
+		assertThatThePoolHandlesEveryEventOfTheDrain(false);
+	}
+
+	@Test
+	@EnabledForJreRange(min = JRE.JAVA_21)
+	void requestsAndAJobPublishToThePoolDuringTheDrainWithVirtualThreads() {
+		assertThatThePoolHandlesEveryEventOfTheDrain(true);
+	}
+
+	private void assertThatThePoolHandlesEveryEventOfTheDrain(boolean virtualThreads) {
+		ConfigurableApplicationContext peer = this.applications.start("peer");
+		ConfigurableApplicationContext context = this.applications.withWebServer()
+			.withSources(example, SlowListeners.class, Publishers.class)
+			.start("a", "spring.threads.virtual.enabled=" + virtualThreads);
+		Application application = context.getBean(Application.class);
+		Publishers publishers = context.getBean(Publishers.class);
+		JsonApi http = TestApplications.http(context);
+		List<CompletableFuture<Integer>> requests = IntStream.range(0, REQUESTS)
+			.mapToObj((i) -> CompletableFuture.supplyAsync(() -> http.send("POST", "notes", null).statusCode(),
+					(request) -> new Thread(request).start()))
+			.toList();
+		awaitLatch(publishers.entered(), "the requests and the job");
+		Thread closing = new Thread(context::close);
+		closing.start();
+		ClusterTemplate view = peer.getBean(ClusterTemplate.class);
+		await("the drain").until(() -> view.member("a").orElseThrow().status() == MemberStatus.LEAVING);
+		publishers.released().countDown();
+		await("the shutdown").until(() -> !closing.isAlive());
+		assertThat(requests).map((request) -> result(request, "the response")).containsOnly(200);
+		assertThat(application.notesOnThePool).hasValue(REQUESTS + JOB_STEPS);
+		eventually(() -> assertThat(peer.getBean(Application.class).received).hasSize(REQUESTS + JOB_STEPS));
+	}
+
 	/** Before Java 21, Spring Boot ignores the property for virtual threads. */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void aRemoteEventDuringTheShutdownIsRejectedAndHiddenFromLaterListeners(boolean virtualThreads) {
+	void aRemoteEventDuringTheDrainReachesThePoolAndLaterListeners(boolean virtualThreads) {
 		ConfigurableApplicationContext peer = this.applications.start("peer");
 		ConfigurableApplicationContext context = start(virtualThreads);
 		Application application = context.getBean(Application.class);
 		peer.publishEvent(new Note("early"));
 		eventually(() -> assertThat(application.received).containsExactly("early"));
-		try (RecordedLog log = new RecordedLog("io.membership", Level.WARN)) {
-			Drain drain = Drain.begin(context);
-			try {
-				peer.publishEvent(new Note("late"));
-				eventually(() -> assertThat(log.messagesWithStackTraces())
-					.anyMatch((line) -> line.contains(TaskRejectedException.class.getName())
-							&& line.contains("RemoteEvents")));
-			}
-			finally {
-				drain.finish();
-			}
+		Drain drain = Drain.begin(context);
+		try {
+			peer.publishEvent(new Note("late"));
+			eventually(() -> assertThat(application.received).containsExactly("early", "late"));
 		}
-		assertThat(application.received).containsExactly("early");
+		finally {
+			drain.finish();
+		}
+		assertThat(application.notesOnThePool).hasValue(2);
+	}
+
+	@Test
+	void springLogsThePoolIfItIsStillBusyWhenTheWaitTimesOut() {
+		ConfigurableApplicationContext context = this.applications.withSources(example)
+			.start("a", "spring.lifecycle.timeout-per-shutdown-phase=1s");
+		CountDownLatch entered = new CountDownLatch(1);
+		pool(context).execute(() -> {
+			entered.countDown();
+			blockUntil(this.release, "the interrupt");
+		});
+		awaitLatch(entered, "the task");
+		try (RecordedLog log = new RecordedLog(DefaultLifecycleProcessor.class.getName(), Level.INFO)) {
+			context.close();
+			assertThat(log.messages())
+				.anyMatch((line) -> line.contains("still running after timeout") && line.contains("listenerExecutor"));
+		}
 	}
 
 	@ParameterizedTest
@@ -231,6 +298,8 @@ class ListenerPoolExampleTests {
 
 		private final List<String> received = new CopyOnWriteArrayList<>();
 
+		private final AtomicInteger notesOnThePool = new AtomicInteger();
+
 		private void runIfArmed(Kind kind) {
 			Trigger trigger = this.armed.get();
 			if (trigger != null && trigger.kind() == kind && this.armed.compareAndSet(trigger, null)) {
@@ -251,6 +320,57 @@ class ListenerPoolExampleTests {
 		@EventListener
 		void onResult(Result result) {
 			this.received.add(result.text());
+		}
+
+	}
+
+	/** Requests and a job that are in progress when the shutdown begins. */
+	@RestController
+	@EnableScheduling
+	static class Publishers {
+
+		private final CountDownLatch entered = new CountDownLatch(REQUESTS + 1);
+
+		private final CountDownLatch released = new CountDownLatch(1);
+
+		private final AtomicBoolean started = new AtomicBoolean();
+
+		private final ApplicationEventPublisher events;
+
+		Publishers(ApplicationEventPublisher events) {
+			this.events = events;
+		}
+
+		@Bean
+		static SecurityFilterChain permitEverything(HttpSecurity http) {
+			return http.csrf(CsrfConfigurer::disable).build();
+		}
+
+		@PostMapping("/notes")
+		void request() {
+			publishOnceReleased(1);
+		}
+
+		@OnOwner("notes")
+		@Scheduled(fixedRate = 100)
+		void job() {
+			if (this.started.compareAndSet(false, true)) {
+				publishOnceReleased(JOB_STEPS);
+			}
+		}
+
+		private void publishOnceReleased(int count) {
+			this.entered.countDown();
+			blockUntil(this.released, "the drain");
+			IntStream.range(0, count).forEach((step) -> this.events.publishEvent(new Note("step " + step)));
+		}
+
+		CountDownLatch entered() {
+			return this.entered;
+		}
+
+		CountDownLatch released() {
+			return this.released;
 		}
 
 	}
@@ -285,6 +405,7 @@ class ListenerPoolExampleTests {
 		@EventListener(Note.class)
 		@Order(0)
 		void onRemoteEvent() {
+			this.application.notesOnThePool.incrementAndGet();
 			this.application.runIfArmed(Kind.REMOTE_EVENT);
 		}
 
