@@ -72,6 +72,7 @@
 		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
 		<spring-cloud-openfeign.version>5.0.4</spring-cloud-openfeign.version>
 		<spring-boot-admin.version>4.1.5</spring-boot-admin.version>
+		<spring-modulith.version>2.1.1</spring-modulith.version>
 		<spring-retry.version>2.0.13</spring-retry.version>
 		<axe-core.version>4.6.3</axe-core.version>
 		<msgpack.version>0.9.12</msgpack.version>

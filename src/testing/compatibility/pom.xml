@@ -29,6 +29,7 @@
 		<module>gateway-webmvc</module>
 		<module>json</module>
 		<module>kotlin</module>
+		<module>modulith</module>
 		<module>openfeign</module>
 		<module>security</module>
 		<module>tracing</module>

@@ -53,7 +53,26 @@
 			<groupId>com.google.code.gson</groupId>
 			<artifactId>gson</artifactId>
 		</dependency>
-		<!-- These two provide annotations. -->
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-bus</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-tx</artifactId>
+		</dependency>
+		<!-- These three provide annotations and interfaces. -->
+		<dependency>
+			<groupId>org.springframework.modulith</groupId>
+			<artifactId>spring-modulith-events-api</artifactId>
+			<version>${spring-modulith.version}</version>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
 		<dependency>
 			<groupId>org.springframework.cloud</groupId>
 			<artifactId>spring-cloud-openfeign-core</artifactId>
@@ -244,6 +263,19 @@
 		<dependency>
 			<groupId>io.membership</groupId>
 			<artifactId>membership-compatibility-kotlin</artifactId>
+			<version>${project.version}</version>
+			<type>pom</type>
+			<scope>test</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-compatibility-modulith</artifactId>
 			<version>${project.version}</version>
 			<type>pom</type>
 			<scope>test</scope>

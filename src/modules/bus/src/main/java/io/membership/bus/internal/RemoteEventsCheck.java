@@ -20,6 +20,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.NativeDetector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -33,6 +35,8 @@ public record RemoteEventsCheck(ApplicationContext context,
 		List<String> packages) implements SmartInitializingSingleton, AopInfrastructureBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(RemoteEventsCheck.class);
+
+	private static final String MODULITH_REGISTRY_BEAN = "eventPublicationRegistry";
 
 	@Override
 	public void afterSingletonsInstantiated() {
@@ -57,7 +61,7 @@ public record RemoteEventsCheck(ApplicationContext context,
 						&& field.getGenericType().getTypeName().matches(".*(java\\.lang\\.Object\\b|\\?[,>]).*"));
 	}
 
-	private static void checkListener(Method method, List<Class<?>> types) {
+	private void checkListener(Method method, List<Class<?>> types) {
 		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
 		if (annotation == null) {
 			return;
@@ -66,14 +70,40 @@ public record RemoteEventsCheck(ApplicationContext context,
 		boolean receives = types.stream()
 			.map((type) -> ResolvableType.forClassWithGenerics(ReceivedRemoteEvent.class, type))
 			.anyMatch(listener::supportsEventType);
-		if (receives && !annotation.defaultExecution()) {
-			logger.warn("'{}' is not called for events from other members, which arrive outside a transaction. "
-					+ "Use @TransactionalEventListener(fallbackExecution = true)", method);
+		if (annotation.defaultExecution()) {
+			if (!receives && Stream.of(method.getParameterTypes()).anyMatch(RemoteEventTypes::isRemote)) {
+				logger.warn("'{}' is not called for events from other members. Add the package of the event to "
+						+ "membership.remote-events.packages, along with that of the application", method);
+			}
 		}
-		if (!receives && Stream.of(method.getParameterTypes()).anyMatch(RemoteEventTypes::isRemote)) {
-			logger.warn("'{}' is not called for events from other members. Add the package of the event to "
-					+ "membership.remote-events.packages, along with that of the application", method);
+		else if (receives) {
+			checkTransactionalListener(method);
 		}
+	}
+
+	/**
+	 * Events from other members arrive outside a transaction, so Spring skips this
+	 * listener.
+	 */
+	private void checkTransactionalListener(Method method) {
+		if (List.of(method.getParameterTypes()).contains(ReceivedRemoteEvent.class)) {
+			logger.warn("'{}' is never called, because events from other members arrive outside a transaction. "
+					+ "Use @EventListener", method);
+		}
+		else if (this.context.containsBean(MODULITH_REGISTRY_BEAN) && runsAfterCommit(method)) {
+			logger.warn("'{}' is not called for events from other members, but Spring Modulith records them as "
+					+ "incomplete, so resubmitting them repeats the work. For work that must happen once, listen to "
+					+ "a separate event without @RemoteEvent. To run it on every member, use @EventListener", method);
+		}
+		else {
+			logger.info("'{}' runs only on the member that publishes the event, which suits work that must happen "
+					+ "once. To run it on every member, set fallbackExecution = true", method);
+		}
+	}
+
+	private static boolean runsAfterCommit(Method method) {
+		var annotation = AnnotatedElementUtils.findMergedAnnotation(method, TransactionalEventListener.class);
+		return annotation != null && annotation.phase() == TransactionPhase.AFTER_COMMIT;
 	}
 
 }

@@ -3,6 +3,7 @@ package io.membership.bus.internal;
 import java.util.List;
 
 import ch.qos.logback.classic.Level;
+import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
 import io.membership.bus.autoconfigure.MembershipRemoteEventsAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
@@ -65,16 +66,24 @@ class ListenerParityTests {
 	}
 
 	@Test
-	void theStartupNamesTransactionalListenersAndUntypedFields() {
-		assertThat(warnings(getClass().getPackageName())).satisfiesExactly(
+	void theStartupWarnsOfUntypedFieldsAndOfATransactionalListenerThatIsNeverCalled() {
+		assertThat(messages(getClass().getPackageName(), Level.WARN)).satisfiesExactly(
 				(warning) -> assertThat(warning).contains("Untyped.value", "as maps"),
-				(warning) -> assertThat(warning).contains("afterCommit(", "fallbackExecution = true"));
+				(warning) -> assertThat(warning).contains("onlyReceived(", "never called"));
+	}
+
+	@Test
+	void aTransactionalListenerThatRunsOnlyOnThePublisherIsNamedWithoutAWarning() {
+		assertThat(messages(getClass().getPackageName(), Level.INFO)).singleElement()
+			.asString()
+			.contains("afterCommit(", "only on the member that publishes");
 	}
 
 	@Test
 	void theStartupNamesListenersOfTypesThatAreNotAccepted() {
-		assertThat(warnings("com.example")).hasSize(2)
-			.allMatch((warning) -> warning.contains("membership.remote-events.packages"));
+		assertThat(messages("com.example", Level.WARN)).singleElement()
+			.asString()
+			.contains("withFallback(", "membership.remote-events.packages");
 	}
 
 	@Test
@@ -87,10 +96,10 @@ class ListenerParityTests {
 		assertThat(manager.getTransactionExecutionListeners()).hasSize(2).contains(listener);
 	}
 
-	private static List<String> warnings(String packages) {
-		try (RecordedLog log = new RecordedLog("io.membership.bus")) {
+	private static List<String> messages(String packages, Level level) {
+		try (RecordedLog log = new RecordedLog(RemoteEventsCheck.class.getName())) {
 			runner(packages).withBean(Listeners.class).run((context) -> assertThat(context).hasNotFailed());
-			return log.messagesAt(Level.WARN);
+			return log.messagesAt(level);
 		}
 	}
 
@@ -141,6 +150,10 @@ class ListenerParityTests {
 
 		@TransactionalEventListener(fallbackExecution = true)
 		void withFallback(Placed event) {
+		}
+
+		@TransactionalEventListener
+		void onlyReceived(ReceivedRemoteEvent<Placed> event) {
 		}
 
 		@TransactionalEventListener
