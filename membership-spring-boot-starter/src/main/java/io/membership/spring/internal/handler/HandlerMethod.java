@@ -56,7 +56,7 @@ public final class HandlerMethod {
 		this.handledNames = handledNames;
 		if (annotation != OnQuery.class && !isVoid(this.returnType)) {
 			throw invalidMethodException("returns a value, but return values of event handlers are ignored.",
-					"Let it return void.");
+					"Let it return void. If it returns a Mono or a future, wait for that in the method.");
 		}
 		ReflectionUtils.makeAccessible(invocableMethod);
 	}

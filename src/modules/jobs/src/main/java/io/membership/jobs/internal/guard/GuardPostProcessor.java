@@ -175,7 +175,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		SuspendingFunctions.requireLibraries(method, OnOwner.class);
 		if (!SuspendingFunctions.returnsNothing(method)) {
 			throw invalidMethodException(method, "returns a value, which only one member would have.",
-					"Let it return void.");
+					"Let it return void. If it returns a Mono or a future, wait for that in the method.");
 		}
 		int modifiers = method.getModifiers();
 		if ((modifiers & UNPROXYABLE_MODIFIERS) != 0) {
