@@ -374,7 +374,7 @@ public final class Mailbox<E> {
 		}
 		catch (Throwable ex) {
 			this.metrics.recordFailure();
-			logger.warn("The listener {} has thrown an exception", this.name, SafeText.printable(ex));
+			logger.error("The listener {} has thrown an exception", this.name, SafeText.printable(ex));
 		}
 		// Clear the interrupt status, so that it does not affect the next delivery.
 		Thread.interrupted();

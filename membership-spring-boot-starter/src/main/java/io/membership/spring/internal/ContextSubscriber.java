@@ -81,7 +81,7 @@ public abstract class ContextSubscriber
 		}
 		catch (Throwable ex) {
 			node.memberlist().metrics().listenerMetrics().recordFailure();
-			logger.warn("A listener of {} has failed", event, SafeText.printable(ex));
+			logger.error("A listener of {} has failed", event, SafeText.printable(ex));
 		}
 		// A listener may have set the interrupt flag. Clear it, or blocking calls would
 		// fail in the listeners of the next event in the same batch.

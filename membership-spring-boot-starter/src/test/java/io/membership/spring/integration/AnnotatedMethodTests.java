@@ -20,6 +20,7 @@ import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.testing.Eventually;
+import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class AnnotatedMethodTests {
 	}
 
 	@Test
+	@ExpectedError("failed to process the event or query")
 	void aMethodThatThrowsIsLoggedAndTheNextEventArrives(CapturedOutput output) {
 		with(EventMethods.class, (template, methods) -> {
 			template.publish("bad", "first").join();

@@ -21,6 +21,7 @@ import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.spring.internal.actuate.ClusterHealthIndicator;
 import io.membership.testing.Eventually;
+import io.membership.testing.ExpectedError;
 import io.membership.testing.TestApplications;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -102,6 +103,7 @@ class SlowListenerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "memberlist", "serf" })
+	@ExpectedError("A listener of")
 	void anEventListenerThatThrowsIsCounted(String protocol) {
 		ConfigurableApplicationContext throwing = start("throwing", "membership.protocol=" + protocol);
 		throwing.getBean(Application.class).failing = true;
@@ -111,6 +113,7 @@ class SlowListenerTests {
 	}
 
 	@Test
+	@ExpectedError("failed to process the event or query")
 	void aHandlerMethodThatThrowsIsCounted() {
 		ConfigurableApplicationContext throwing = start("throwing");
 		double before = meter(throwing, "membership.listener.errors");

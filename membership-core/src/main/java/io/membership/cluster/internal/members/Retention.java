@@ -33,7 +33,7 @@ public final class Retention {
 			return (timeout.compareTo(SettingRules.MAX_DURATION) < 0) ? timeout : SettingRules.MAX_DURATION;
 		}
 		catch (Throwable ex) {
-			logger.warn("The override of the reconnect timeout threw an exception", SafeText.printable(ex));
+			logger.error("The override of the reconnect timeout threw an exception", SafeText.printable(ex));
 			return usual;
 		}
 	}

@@ -49,7 +49,7 @@ public final class VetoRunner {
 		}
 		catch (Throwable ex) {
 			this.context.metrics().listenerMetrics().recordFailure();
-			logger.warn("A merge or alive delegate has thrown an exception, which counts as a veto",
+			logger.error("A merge or alive delegate has thrown an exception, which counts as a veto",
 					SafeText.printable(ex));
 			return "the delegate failed: " + ex.getClass().getName();
 		}

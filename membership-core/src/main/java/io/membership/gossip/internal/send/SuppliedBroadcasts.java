@@ -93,7 +93,7 @@ public final class SuppliedBroadcasts {
 		catch (Throwable ex) {
 			this.context.metrics().listenerMetrics().recordFailure();
 			if (this.warningLimit.tryAcquire(this.context.now())) {
-				logger.warn("A delegate has thrown an exception instead of providing broadcasts",
+				logger.error("A delegate has thrown an exception instead of providing broadcasts",
 						SafeText.printable(ex));
 			}
 		}

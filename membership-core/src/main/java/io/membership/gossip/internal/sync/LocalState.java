@@ -121,7 +121,7 @@ public final class LocalState {
 		}
 		catch (Throwable ex) {
 			this.context.metrics().listenerMetrics().recordFailure();
-			logger.warn("UserDelegate.localState has thrown an exception; {} is sent", describeStateSentOnFailure(),
+			logger.error("UserDelegate.localState has thrown an exception; {} is sent", describeStateSentOnFailure(),
 					SafeText.printable(ex));
 		}
 		return null;

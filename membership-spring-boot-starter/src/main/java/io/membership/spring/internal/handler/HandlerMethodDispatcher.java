@@ -26,6 +26,7 @@ import io.membership.spring.observation.ObservedMessageType;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -152,7 +153,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 							event::getPayload, this.payloadConverter)));
 		}
 		catch (Throwable ex) {
-			reportHandlerFailure(method, cluster, event.getName(), ex);
+			reportHandlerFailure(Level.ERROR, method, cluster, event.getName(), ex);
 		}
 	}
 
@@ -171,7 +172,8 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		}
 		return result.whenComplete((value, failure) -> {
 			if (failure != null) {
-				reportHandlerFailure(method, cluster, query.name(), failure);
+				// The caller learns of the failure, and decides whether it is an error.
+				reportHandlerFailure(Level.WARN, method, cluster, query.name(), failure);
 				// Notify the sender, so that it does not wait for its timeout. The
 				// exception is not disclosed to other members.
 				query.refuse("its handler has failed");
@@ -213,11 +215,12 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		});
 	}
 
-	private static void reportHandlerFailure(HandlerMethod method, InternalCluster cluster, String name,
+	private static void reportHandlerFailure(Level level, HandlerMethod method, InternalCluster cluster, String name,
 			Throwable failure) {
 		cluster.metrics().listeners().recordFailure();
-		logger.warn("The handler {} failed to process the event or query '{}'", method, SafeText.of(name),
-				SafeText.printable(failure));
+		logger.atLevel(level)
+			.log("The handler {} failed to process the event or query '{}'", method, SafeText.of(name),
+					SafeText.printable(failure));
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import io.membership.Subscription;
 import io.membership.catalog.internal.CatalogMetrics;
 import io.membership.catalog.internal.ServiceDiscovery;
+import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -99,6 +100,7 @@ class ServiceCatalogTests {
 	}
 
 	@Test
+	@ExpectedError("has thrown an exception")
 	void aBusyListenerLearnsOfAnInstanceThatCameAndWentEvenIfItThrows() {
 		List<String> events = new ArrayList<>();
 		Subscription subscription = this.catalog.subscribePaused((event) -> {

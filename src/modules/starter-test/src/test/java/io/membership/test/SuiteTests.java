@@ -16,6 +16,7 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
+import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.ClassOrderer;
@@ -112,6 +113,7 @@ class SuiteTests {
 	@Nested
 	@DirtiesContext
 	@MembershipTest(classes = { TestApplication.class, FailingListener.class })
+	@ExpectedError("A listener of")
 	class AClassWithAFailingListener {
 
 		@Test

@@ -42,7 +42,7 @@ class StructuredLoggingTests {
 	}
 
 	@Test
-	void theWarningAboutAFailedHandlerIsLoggedInTheElasticCommonSchema(CapturedOutput output) {
+	void aFailedHandlerIsLoggedInTheElasticCommonSchema(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.web(WebApplicationType.NONE)
 			.properties("logging.structured.format.console=ecs", "logging.config=classpath:structured-logback.xml",
@@ -53,7 +53,7 @@ class StructuredLoggingTests {
 				.register(ServiceRegistration.of(ServiceDefinition.of("shop", 80)))
 				.join();
 			eventually(() -> assertThat(output.getOut().lines())
-				.anySatisfy((line) -> assertThat(line).contains("\"level\":\"WARN\"", "The handler is broken")));
+				.anySatisfy((line) -> assertThat(line).contains("\"level\":\"ERROR\"", "The handler is broken")));
 			assertThat(output).contains("\"membership\":{\"member\":\"self\"}");
 		}
 	}

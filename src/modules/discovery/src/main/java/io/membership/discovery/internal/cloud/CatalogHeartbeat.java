@@ -87,7 +87,7 @@ public final class CatalogHeartbeat
 		}
 		catch (RuntimeException ex) {
 			if (!this.timer.isShutdown()) {
-				logger.warn("A listener of HeartbeatEvent has failed", ex);
+				logger.error("A listener of HeartbeatEvent has failed", ex);
 			}
 		}
 		finally {

@@ -92,7 +92,7 @@ public final class ServiceChangeListener
 						.invoke((type) -> isCatalogServiceType(type) ? event.getCatalog().service(name) : event)));
 		}
 		catch (Exception | LinkageError | AssertionError | StackOverflowError ex) {
-			logger.warn("{} failed to handle a change of service '{}'", method, SafeText.of(name), ex);
+			logger.error("{} failed to handle a change of service '{}'", method, SafeText.of(name), ex);
 		}
 	}
 

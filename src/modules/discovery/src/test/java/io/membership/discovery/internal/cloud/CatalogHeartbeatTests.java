@@ -8,6 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 
 import io.membership.discovery.ServiceEvent;
 import io.membership.discovery.ServiceRegisteredEvent;
+import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,7 @@ class CatalogHeartbeatTests {
 	}
 
 	@Test
+	@ExpectedError("A listener of HeartbeatEvent")
 	void aChangeWhileAListenerRunsAndFailsIsPublishedAfterAPause() {
 		this.listener = () -> {
 			if (this.values.size() == 1) {
