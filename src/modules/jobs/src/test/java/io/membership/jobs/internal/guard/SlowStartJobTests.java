@@ -87,6 +87,32 @@ class SlowStartJobTests {
 		assertRunsAllJobs(alone, Duration.ofSeconds(5));
 	}
 
+	/** As in a test whose application starts slowly. */
+	@ParameterizedTest
+	@ValueSource(ints = { 1200, 2100, 3500 })
+	void aLoneInstanceRunsItsJobsImmediatelyIfOnlyMembersWithoutJobsHaveJoined(int millisOfStartup) {
+		Instance first = new Instance(this.cluster.start("alone"));
+		join("other", first);
+		this.cluster.advance(Duration.ofMillis(millisOfStartup));
+		first.startScheduling();
+		assertThat(first.startableJobs()).isEqualTo(KEYS);
+		assertRunsAllJobs(first, Duration.ofSeconds(5));
+	}
+
+	@ParameterizedTest
+	@ValueSource(doubles = { 0, 0.3 })
+	void aSeedThatStartsSlowlyNeverStartsTheSameJobAsTheInstanceThatJoinedIt(double loss) {
+		Instance seed = new Instance(this.cluster.start("slow"));
+		Instance other = new Instance(join("healthy", seed));
+		other.startScheduling();
+		this.cluster.advance(Duration.ofSeconds(5));
+		assertThat(other.startableJobs()).isEqualTo(KEYS);
+		this.cluster.loss(loss);
+		seed.startScheduling();
+		assertThat(seed.startableJobs()).isEmpty();
+		assertThatSomeJobsMoveTo(seed);
+	}
+
 	/** The other instance knows nothing of the seed's jobs until the report arrives. */
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 300, 900 })
@@ -103,7 +129,7 @@ class SlowStartJobTests {
 	}
 
 	@Test
-	void aLoneInstanceWaitsForThePreviousOwnerOnceItHasSeenThatOneJoin() {
+	void aLoneInstanceWaitsForThePreviousOwnerIfThatOneHasJoined() {
 		Instance owner = startHealthy();
 		Instance alone = new Instance(this.cluster.start("slow"));
 		this.cluster.advance(Duration.ofMillis(100));
@@ -111,8 +137,37 @@ class SlowStartJobTests {
 		this.cluster.advance(Duration.ofMillis(800));
 		alone.startScheduling();
 		this.cluster.simulation().network().latency(Duration.ofMillis(200), Duration.ofMillis(200));
-		this.cluster.advance(Duration.ofMillis(100));
 		assertThatSomeJobsMoveTo(alone);
+	}
+
+	@Test
+	void twoLoneInstancesThatMeetWhileStartingNeverStartTheSameJob() {
+		Instance one = new Instance(this.cluster.start("healthy"));
+		Instance other = new Instance(this.cluster.start("slow"));
+		this.cluster.advance(Duration.ofSeconds(2));
+		this.cluster.await(other.member.join(one.member));
+		this.cluster.advance(Duration.ofMillis(500));
+		one.startScheduling();
+		other.startScheduling();
+		assertThat(startableJobs()).doesNotHaveDuplicates();
+		assertThatSomeJobsMoveTo(other);
+	}
+
+	@Test
+	void aRestartedSeedThatIsFoundWhileItStartsWaitsForThePreviousOwner() {
+		Instance owner = startHealthy();
+		// too many for a packet
+		for (int i = 0; i < 500; i++) {
+			owner.coordination.recordRun("task-" + i, Instant.EPOCH);
+		}
+		SimulatedMember third = join("third", owner);
+		Instance seed = new Instance(this.cluster.start("slow"));
+		this.cluster.advance(Duration.ofSeconds(5));
+		this.cluster.await(third.join(seed.member));
+		this.cluster.advance(Duration.ofMillis(1500));
+		seed.startScheduling();
+		assertThat(seed.startableJobs()).isEmpty();
+		assertThatSomeJobsMoveTo(seed);
 	}
 
 	@Test
