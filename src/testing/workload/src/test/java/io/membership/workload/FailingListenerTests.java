@@ -1,12 +1,14 @@
 package io.membership.workload;
 
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 
 import ch.qos.logback.classic.Level;
 import io.membership.bus.RemoteEvent;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
+import io.membership.cluster.Cluster;
 import io.membership.discovery.OnServiceChange;
 import io.membership.discovery.ServiceRegisteredEvent;
 import io.membership.spring.ClusterTemplate;
@@ -26,7 +28,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
+import static io.membership.testing.Eventually.awaitLatch;
+import static io.membership.testing.Eventually.blockUntil;
 import static io.membership.testing.Eventually.eventually;
+import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -61,6 +66,23 @@ class FailingListenerTests {
 		}
 	}
 
+	@Test
+	void aListenerOfARemoteEventThatFailsBecauseItsMemberHasLeftIsOnlyAWarning() {
+		ConfigurableApplicationContext leaving = this.applications.withSources(PublishingListener.class)
+			.start("leaving");
+		ConfigurableApplicationContext peer = this.applications.start("peer");
+		PublishingListener listener = leaving.getBean(PublishingListener.class);
+		peer.publishEvent(new Note("text"));
+		awaitLatch(listener.entered, "the listener");
+		try (RecordedLog log = new RecordedLog("io.membership", Level.WARN)) {
+			result(leaving.getBean(Cluster.class).leave(), "the leave");
+			listener.released.countDown();
+			eventually(() -> assertThat(log.messagesWithStackTraces())
+				.anyMatch((line) -> line.contains("has left the cluster")));
+			assertThat(log.messagesAt(Level.ERROR)).isEmpty();
+		}
+	}
+
 	@RemoteEvent
 	record Note(String text) {
 	}
@@ -68,6 +90,27 @@ class FailingListenerTests {
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Application {
+
+	}
+
+	static class PublishingListener {
+
+		private final CountDownLatch entered = new CountDownLatch(1);
+
+		private final CountDownLatch released = new CountDownLatch(1);
+
+		private final ClusterTemplate cluster;
+
+		PublishingListener(ClusterTemplate cluster) {
+			this.cluster = cluster;
+		}
+
+		@EventListener(Note.class)
+		void publish() {
+			this.entered.countDown();
+			blockUntil(this.released, "the leave");
+			this.cluster.publish("handled", null).join();
+		}
 
 	}
 

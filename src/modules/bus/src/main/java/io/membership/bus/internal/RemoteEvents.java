@@ -14,6 +14,7 @@ import io.membership.bus.RemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.bus.internal.cache.EvictionsSkipped;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.LifecycleState;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.SafeText;
@@ -349,7 +350,19 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 				}
 				return;
 			}
-			publishReceivedEvent(member, decoded);
+			try {
+				publishReceivedEvent(member, decoded);
+			}
+			catch (RuntimeException ex) {
+				if (this.internalCluster.state() == LifecycleState.ALIVE) {
+					throw ex;
+				}
+				// Events keep arriving after the leave, when calls to the cluster fail.
+				// An error would then alert about correct code on every deployment.
+				this.internalCluster.metrics().listeners().recordFailure();
+				logger.warn("A listener of a remote event has failed while this member is leaving",
+						SafeText.printable(ex));
+			}
 		}
 
 		@Override
