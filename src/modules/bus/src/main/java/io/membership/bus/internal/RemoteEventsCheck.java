@@ -91,13 +91,13 @@ public record RemoteEventsCheck(ApplicationContext context,
 					+ "Use @EventListener", method);
 		}
 		else if (this.context.containsBean(MODULITH_REGISTRY_BEAN) && runsAfterCommit(method)) {
-			logger.warn("'{}' is not called for events from other members, but Spring Modulith records them as "
-					+ "incomplete, so resubmitting them repeats the work. For work that must happen once, listen to "
+			logger.warn("'{}' is not called for events from other members, but Spring Modulith can record them as "
+					+ "incomplete, and resubmitting them repeats the work. For work that must happen once, listen to "
 					+ "a separate event without @RemoteEvent. To run it on every member, use @EventListener", method);
 		}
 		else {
-			logger.info("'{}' runs only on the member that publishes the event, which suits work that must happen "
-					+ "once. To run it on every member, set fallbackExecution = true", method);
+			logger.info("'{}' is not called for events from other members, which arrive outside a transaction. "
+					+ "That suits work that must happen once", method);
 		}
 	}
 

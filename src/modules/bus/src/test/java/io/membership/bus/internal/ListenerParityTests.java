@@ -76,7 +76,8 @@ class ListenerParityTests {
 	void aTransactionalListenerThatRunsOnlyOnThePublisherIsNamedWithoutAWarning() {
 		assertThat(messages(getClass().getPackageName(), Level.INFO)).singleElement()
 			.asString()
-			.contains("afterCommit(", "only on the member that publishes");
+			.contains("afterCommit(", "outside a transaction")
+			.doesNotContain("fallbackExecution");
 	}
 
 	@Test
