@@ -34,6 +34,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.lifecycle.JoinDiscovery;
+import io.membership.testing.ExpectedError;
 import io.membership.testing.WatchedSeries;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tag;
@@ -77,6 +78,7 @@ class ClusterMetersTests {
 	@ParameterizedTest
 	@MethodSource
 	@org.junit.jupiter.api.Tag("ci")
+	@ExpectedError("ClusterMetersTests) has thrown an exception")
 	void eachSeriesFollowsItsCondition(String id) throws Exception {
 		switch (id) {
 			case "info" -> theTagFollowsTheName();
