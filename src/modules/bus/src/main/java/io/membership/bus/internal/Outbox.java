@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
  * bounds the bytes that have not entered the topic's send buffer yet, so that a fast
  * publisher waits instead of overflowing the topic's queue. Messages are held until the
  * {@link FirstContact}. Thread-safe.
+ * <p>
+ * An early copy is the first of the two sends of a cache eviction in a transaction. Its
+ * publisher must not wait, so the copy waits instead.
  */
 @SuppressWarnings("ArrayAsKeyOfSetOrMap") // A message is identified by its array.
 final class Outbox {
