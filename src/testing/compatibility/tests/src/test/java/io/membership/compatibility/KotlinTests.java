@@ -50,7 +50,10 @@ class KotlinTests {
 			assertThat(application.process().log())
 				.containsSubsequence("The shutdown waits for", "report ended", "beans destroyed")
 				.containsSubsequence("billing ended", "beans destroyed");
-			assertThat(application.process().log()).doesNotContain(" ERROR ");
+			assertThat(application.process().log().lines()).filteredOn((line) -> line.contains(" ERROR "))
+				.singleElement()
+				.asString()
+				.contains("Handlers.pause failed to process");
 		}
 	}
 
