@@ -2,6 +2,7 @@ package io.membership.bus.autoconfigure;
 
 import java.util.Objects;
 
+import io.membership.bus.internal.AfterCommit;
 import io.membership.bus.internal.RemoteEventTypes;
 import io.membership.bus.internal.RemoteEvents;
 import io.membership.bus.internal.RemoteEventsCheck;
@@ -74,7 +75,8 @@ public final class MembershipRemoteEventsAutoConfiguration {
 			ObjectProvider<RemoteEvents> events) {
 		String scope = Objects.requireNonNullElse(properties.cacheScope(),
 				environment.getProperty("spring.application.name", "application"));
-		return new DefaultClusterCaches(scope, properties.caches(), (event) -> events.getObject().sendEviction(event));
+		return new DefaultClusterCaches(scope, properties.caches(), (event) -> events.getObject().sendEviction(event),
+				AfterCommit::updateCacheAtTheEnd);
 	}
 
 	@Bean

@@ -1,5 +1,7 @@
 package io.membership.bus.internal;
 
+import java.util.function.Consumer;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
@@ -11,7 +13,7 @@ import org.springframework.util.ClassUtils;
  * needed. Both are sent immediately if there is no transaction or it has already ended. A
  * transaction without synchronization, such as a Kafka-only one, cannot be detected.
  */
-final class AfterCommit {
+public final class AfterCommit {
 
 	private static final boolean TRANSACTIONS_PRESENT = isClassPresent(
 			"org.springframework.transaction.TransactionManager");
@@ -41,6 +43,13 @@ final class AfterCommit {
 	 */
 	static boolean repeatAtTheEnd(Message eviction) {
 		return TRANSACTIONS_PRESENT && ThreadSynchronization.repeatAtTheEnd(eviction);
+	}
+
+	/** Implements {@link io.membership.bus.internal.cache.Transactions}. */
+	public static void updateCacheAtTheEnd(Consumer<Boolean> update) {
+		if (TRANSACTIONS_PRESENT) {
+			ThreadSynchronization.updateCacheAtTheEnd(update);
+		}
 	}
 
 	private static boolean isClassPresent(String name) {

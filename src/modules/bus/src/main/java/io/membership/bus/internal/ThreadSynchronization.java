@@ -3,9 +3,13 @@ package io.membership.bus.internal;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.Consumer;
 
 import io.membership.bus.internal.AfterCommit.Message;
+import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.core.PriorityOrdered;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -13,10 +17,17 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * Holds the messages of a thread-bound transaction until it commits, and its evictions
- * until it ends. Runs before all other synchronizations, so that their messages follow
- * those of the transaction. Loaded only if spring-tx is on the class path.
+ * and local cache updates until it ends. A transaction has only one, because Spring sorts
+ * all synchronizations at every suspension and savepoint: one for each row would make an
+ * import quadratic.
+ * <p>
+ * Runs before all other synchronizations, so that their messages follow those of the
+ * transaction, and they read an up-to-date cache. Loaded only if spring-tx is on the
+ * class path.
  */
 final class ThreadSynchronization implements TransactionSynchronization, PriorityOrdered {
+
+	private static final Logger logger = LoggerFactory.getLogger(ThreadSynchronization.class);
 
 	private static final ThreadLocal<@Nullable ThreadSynchronization> current = new ThreadLocal<>();
 
@@ -28,6 +39,11 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 	/** The number of messages at each savepoint. A missing entry means zero. */
 	private final IdentityHashMap<Object, Integer> messageCountsBySavepoint = new IdentityHashMap<>(1);
 
+	private final List<Consumer<Boolean>> cacheUpdates = new ArrayList<>();
+
+	/** The number of cache updates at the latest rollback to a savepoint. */
+	private int rolledBackCacheUpdates;
+
 	private boolean committed;
 
 	/**
@@ -38,20 +54,46 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 
 	/** Returns {@code false} if there is no commit to wait for. */
 	static boolean deferUntilCommit(Message message) {
-		ThreadSynchronization transaction = getOrRegister();
-		return transaction != null && !transaction.committed && transaction.messages.add(message);
+		ThreadSynchronization transaction = ofOpenTransaction();
+		return transaction != null && transaction.messages.add(message);
 	}
 
 	/** Returns {@code false} if there is no open transaction. */
 	static boolean repeatAtTheEnd(Message eviction) {
-		ThreadSynchronization transaction = getOrRegister();
-		return transaction != null && !transaction.committed && transaction.evictions.add(eviction);
+		ThreadSynchronization transaction = ofOpenTransaction();
+		return transaction != null && transaction.evictions.add(eviction);
 	}
 
-	/** Returns the synchronization of the current transaction, if there is one. */
-	static @Nullable ThreadSynchronization getOrRegister() {
-		if (!TransactionSynchronizationManager.isSynchronizationActive()
-				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
+	/**
+	 * Also applies to a scope without an actual transaction, such as {@code SUPPORTS},
+	 * where a transaction-aware cache defers its changes too.
+	 */
+	static void updateCacheAtTheEnd(Consumer<Boolean> update) {
+		ThreadSynchronization transaction = getOrRegister();
+		if (transaction != null) {
+			transaction.cacheUpdates.add(update);
+		}
+	}
+
+	/**
+	 * Registers the synchronization of a new transaction. After Spring has taken part in
+	 * an external JTA transaction, it no longer suspends that one's synchronization,
+	 * which remains {@link #current} until JTA completes it.
+	 */
+	static void begin() {
+		current.remove();
+		getOrRegister();
+	}
+
+	private static @Nullable ThreadSynchronization ofOpenTransaction() {
+		ThreadSynchronization transaction = TransactionSynchronizationManager.isActualTransactionActive()
+				? getOrRegister() : null;
+		return (transaction != null && !transaction.committed) ? transaction : null;
+	}
+
+	/** Returns the synchronization of the current scope, if there is one. */
+	private static @Nullable ThreadSynchronization getOrRegister() {
+		if (!TransactionSynchronizationManager.isSynchronizationActive()) {
 			return null;
 		}
 		ThreadSynchronization transaction = current.get();
@@ -89,6 +131,7 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 	public void savepointRollback(Object savepoint) {
 		int size = this.messages.size();
 		this.messages.subList(Math.min(size, this.messageCountsBySavepoint.getOrDefault(savepoint, 0)), size).clear();
+		this.rolledBackCacheUpdates = this.cacheUpdates.size();
 	}
 
 	@Override
@@ -104,6 +147,7 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 		if (current.get() == this) {
 			current.remove();
 		}
+		updateCaches(status == STATUS_COMMITTED);
 		sendAndClear(this.evictions);
 		if (status == STATUS_COMMITTED) {
 			// Spring does not call afterCommit() on a synchronization that was registered
@@ -113,6 +157,19 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 		else if (status == STATUS_UNKNOWN) {
 			this.messages.forEach(Message::onUnknownOutcome);
 		}
+	}
+
+	private void updateCaches(boolean committed) {
+		for (int i = 0; i < this.cacheUpdates.size(); i++) {
+			try {
+				this.cacheUpdates.get(i).accept(committed && i >= this.rolledBackCacheUpdates);
+			}
+			catch (RuntimeException ex) {
+				logger.error("Could not update a cache at the end of a transaction, so it may be stale",
+						SafeText.printable(ex));
+			}
+		}
+		this.cacheUpdates.clear();
 	}
 
 	private static void sendAndClear(List<Message> held) {

@@ -28,8 +28,8 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor,
 
 				@Override
 				public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-					if (failure == null) {
-						ThreadSynchronization.getOrRegister();
+					if (failure == null && !transaction.isNested()) {
+						ThreadSynchronization.begin();
 					}
 				}
 

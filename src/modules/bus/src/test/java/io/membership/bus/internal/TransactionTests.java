@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 
 import io.membership.bus.RemoteEvent;
 import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -158,6 +159,30 @@ class TransactionTests {
 	}
 
 	@Test
+	void aNewTransactionIsIndependentOfAnExternalOneThatSpringHasJoined() {
+		DataSourceTransactionManager container = new DataSourceTransactionManager(this.manager.getDataSource());
+		container.setTransactionSynchronization(DataSourceTransactionManager.SYNCHRONIZATION_NEVER);
+		List<TransactionSynchronization> handedOver = new ArrayList<>();
+		this.manager = new DataSourceTransactionManager(this.manager.getDataSource()) {
+
+			/** Like JTA, defers the completion until the external transaction ends. */
+			@Override
+			protected void registerAfterCompletionWithExistingTransaction(Object transaction,
+					List<TransactionSynchronization> synchronizations) {
+				handedOver.addAll(synchronizations);
+			}
+
+		};
+		new TransactionManagerPostProcessor().postProcessBeforeInitialization(this.manager, "transactionManager");
+		new TransactionTemplate(container).executeWithoutResult((status) -> {
+			commit(Propagation.REQUIRED, () -> publish("a"));
+			rollBack(Propagation.REQUIRES_NEW, () -> publish("rolled back"));
+		});
+		handedOver.forEach((each) -> each.afterCompletion(TransactionSynchronization.STATUS_COMMITTED));
+		assertThat(received()).isEqualTo("a");
+	}
+
+	@Test
 	void aRollbackToASavepointDiscardsOnlyTheLaterEvents() {
 		commit(Propagation.REQUIRED, () -> {
 			rollBack(Propagation.NESTED, () -> publish("first"));
@@ -174,6 +199,53 @@ class TransactionTests {
 		});
 		assertThat(this.snapshots).containsExactly("");
 		assertThat(received()).isEqualTo("a b c");
+	}
+
+	@Test
+	void aRollbackToASavepointCountsAsARollbackForAllEarlierCacheUpdates() {
+		commit(Propagation.REQUIRED, () -> {
+			updateCache("before");
+			rollBack(Propagation.NESTED, () -> updateCache("nested"));
+			updateCache("after");
+		});
+		assertThat(this.snapshots).containsExactly("before rolled back", "nested rolled back", "after committed");
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "REQUIRES_NEW", "NOT_SUPPORTED" })
+	void aSuspendedTransactionHoldsBackOnlyItsOwnCacheUpdates(Propagation propagation) {
+		rollBack(Propagation.REQUIRED, () -> {
+			updateCache("before");
+			commit(propagation, () -> updateCache("inner"));
+			updateCache("after");
+		});
+		assertThat(this.snapshots).containsExactly("inner committed", "before rolled back", "after rolled back");
+	}
+
+	@Test
+	void theCachesAreUpdatedBeforeTheApplicationsCompletionCallbacks() {
+		// not a bean, so that the callbacks are registered first
+		this.manager = new DataSourceTransactionManager(this.manager.getDataSource());
+		commit(Propagation.REQUIRED, () -> {
+			in("afterCompletion", () -> rollBack(Propagation.REQUIRES_NEW, () -> updateCache("afterCompletion")));
+			in("afterCommit", () -> updateCache("afterCommit"));
+			updateCache("a");
+		});
+		assertThat(this.snapshots).containsExactly("a committed", "afterCommit committed",
+				"afterCompletion rolled back");
+	}
+
+	@Test
+	@ExpectedError("Could not update a cache")
+	void aFailingCacheUpdateSuppressesNeitherLaterOnesNorTheRepeatedEviction() {
+		rollBack(Propagation.REQUIRED, () -> {
+			AfterCommit.updateCacheAtTheEnd((committed) -> fail());
+			updateCache("a");
+			evict();
+			assertThat(received()).isEqualTo("eviction");
+		});
+		assertThat(this.snapshots).containsExactly("a rolled back");
+		assertThat(received()).isEqualTo("eviction eviction");
 	}
 
 	@Test
@@ -329,6 +401,11 @@ class TransactionTests {
 
 	private void evict() {
 		events().sendEviction(EVICTION);
+	}
+
+	private void updateCache(String name) {
+		AfterCommit
+			.updateCacheAtTheEnd((committed) -> this.snapshots.add(name + (committed ? " committed" : " rolled back")));
 	}
 
 	private RemoteEvents events() {

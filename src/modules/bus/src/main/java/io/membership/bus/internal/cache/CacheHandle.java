@@ -188,7 +188,7 @@ final class CacheHandle implements Cache {
 			// If the entry is removed before the commit, another thread can load and
 			// cache the old value. Store the new value again after the commit, or evict
 			// it after a rollback or another change.
-			Transactions.afterCompletion((committed) -> {
+			this.caches.transactions().afterCompletion((committed) -> {
 				long completed = this.listedCache.recordPutAndGetValidAsOfTime(key, time);
 				if (committed && !this.listedCache.hasChangedSince(key, completed)) {
 					this.listedCache.evictWithoutRecording(key, this.target);
@@ -226,7 +226,7 @@ final class CacheHandle implements Cache {
 	 * after a rollback, because the load may have read uncommitted data.
 	 */
 	private void revalidateAfterTransaction(Object key, long time) {
-		Transactions.afterCompletion((committed) -> {
+		this.caches.transactions().afterCompletion((committed) -> {
 			if (!committed || this.listedCache.hasChangedSince(key, time)) {
 				this.listedCache.evictWithoutRecording(key);
 			}

@@ -55,6 +55,8 @@ public final class DefaultClusterCaches
 
 	private final Consumer<Object> eventSender;
 
+	private final Transactions transactions;
+
 	private final List<CacheManager> managers = new CopyOnWriteArrayList<>();
 
 	private final Map<String, ListedCache> listedCaches;
@@ -74,9 +76,11 @@ public final class DefaultClusterCaches
 
 	private volatile boolean usedSinceLastClear;
 
-	public DefaultClusterCaches(String scope, Set<String> names, Consumer<Object> eventSender) {
+	public DefaultClusterCaches(String scope, Set<String> names, Consumer<Object> eventSender,
+			Transactions transactions) {
 		this.scope = scope;
 		this.eventSender = eventSender;
+		this.transactions = transactions;
 		this.listedCaches = names.stream()
 			.collect(Collectors.toUnmodifiableMap((name) -> name, (name) -> new ListedCache(name, this.managers)));
 	}
@@ -146,7 +150,7 @@ public final class DefaultClusterCaches
 		if (local != null) {
 			// Until the commit, other threads can cache the old value again, so repeat
 			// the eviction afterward.
-			Transactions.afterCompletion((committed) -> local.evictLocally(key));
+			this.transactions.afterCompletion((committed) -> local.evictLocally(key));
 		}
 		sendEviction(cache, key);
 	}
@@ -288,6 +292,10 @@ public final class DefaultClusterCaches
 			this.usedSinceLastClear = true;
 		}
 		return found;
+	}
+
+	Transactions transactions() {
+		return this.transactions;
 	}
 
 	CacheKeys keyCodec() {

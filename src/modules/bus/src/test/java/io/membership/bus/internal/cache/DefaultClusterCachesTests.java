@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
+import io.membership.bus.internal.AfterCommit;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.Cache;
@@ -24,7 +25,8 @@ class DefaultClusterCachesTests {
 
 	private final List<Object> sent = new ArrayList<>();
 
-	private final DefaultClusterCaches caches = new DefaultClusterCaches("shop", Set.of("prices"), this.sent::add);
+	private final DefaultClusterCaches caches = new DefaultClusterCaches("shop", Set.of("prices"), this.sent::add,
+			AfterCommit::updateCacheAtTheEnd);
 
 	private final CacheManagerPostProcessor processor = new CacheManagerPostProcessor(() -> this.caches);
 

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import io.membership.bus.internal.AfterCommit;
 import io.membership.bus.internal.RemoteEventTypes;
 import io.membership.bus.internal.RemoteEvents;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -66,7 +67,8 @@ final class Shops implements AutoCloseable {
 		RemoteEvents events = new RemoteEvents(context, member.cluster(), MessageObserver.NONE,
 				new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())),
 				new PayloadConverter(new JacksonPayloadCodec()));
-		DefaultClusterCaches caches = new DefaultClusterCaches(scope, Set.of("prices"), events::sendEviction);
+		DefaultClusterCaches caches = new DefaultClusterCaches(scope, Set.of("prices"), events::sendEviction,
+				AfterCommit::updateCacheAtTheEnd);
 		context.addApplicationListener(events);
 		context.addApplicationListener(caches);
 		context.registerBean(CacheManagerPostProcessor.class, () -> new CacheManagerPostProcessor(() -> caches));
