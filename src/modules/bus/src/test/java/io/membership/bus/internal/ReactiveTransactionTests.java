@@ -3,6 +3,7 @@ package io.membership.bus.internal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import reactor.core.publisher.Mono;
@@ -12,43 +13,67 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.reactive.AbstractReactiveTransactionManager;
 import org.springframework.transaction.reactive.GenericReactiveTransaction;
+import org.springframework.transaction.reactive.TransactionContextManager;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 import org.springframework.transaction.reactive.TransactionalEventPublisher;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class ReactiveTransactionTests implements AfterCommit.Message {
+class ReactiveTransactionTests {
 
 	private final List<String> steps = new CopyOnWriteArrayList<>();
+
+	private final TransactionalEventPublisher publisher = new TransactionalEventPublisher(
+			(event) -> AfterCommit.send(new RecordedMessage(), ((ApplicationEvent) event).getSource()));
 
 	@ParameterizedTest
 	@CsvSource({ "commit,commit committed", "rollback,rollback", "failure,inDoubt" })
 	void anEventOfATransactionalEventPublisherFollowsTheOutcome(String outcome, String expected) {
-		TransactionalEventPublisher publisher = new TransactionalEventPublisher(
-				(event) -> AfterCommit.send(this, ((ApplicationEvent) event).getSource()));
 		TransactionalOperator.create(new Transactions(outcome.equals("failure"))).execute((status) -> {
 			if (outcome.equals("rollback")) {
 				status.setRollbackOnly();
 			}
-			return publisher.publishEvent("event");
+			return this.publisher.publishEvent("event");
 		}).onErrorComplete(TransactionSystemException.class).blockLast();
 		assertThat(String.join(" ", this.steps)).isEqualTo(expected);
 	}
 
-	@Override
-	public void send() {
-		this.steps.add("send");
+	@Test
+	void anImportWithATransactionForEachRowKeepsOneSynchronization() {
+		Transactions transactions = new Transactions(false);
+		TransactionalOperator row = TransactionalOperator.create(transactions,
+				new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW));
+		Mono<Integer> importRow = row.transactional(this.publisher.publishEvent("row"))
+			.then(this.publisher.publishEvent("caller"))
+			.then(TransactionContextManager.currentContext())
+			.map((context) -> context.getSynchronizations().size());
+		List<Integer> counts = TransactionalOperator.create(transactions)
+			.transactional(importRow.repeat(2).collectList())
+			.block();
+		assertThat(counts).as("synchronizations after each row").containsExactly(1, 1, 1);
+		assertThat(String.join(" ", this.steps))
+			.isEqualTo("commit committed ".repeat(3) + "commit committed committed committed");
 	}
 
-	@Override
-	public void sendOrLogFailure() {
-		this.steps.add("committed");
-	}
+	private final class RecordedMessage implements AfterCommit.Message {
 
-	@Override
-	public void onUnknownOutcome() {
-		this.steps.add("inDoubt");
+		@Override
+		public void send() {
+			ReactiveTransactionTests.this.steps.add("send");
+		}
+
+		@Override
+		public void sendOrLogFailure() {
+			ReactiveTransactionTests.this.steps.add("committed");
+		}
+
+		@Override
+		public void onUnknownOutcome() {
+			ReactiveTransactionTests.this.steps.add("inDoubt");
+		}
+
 	}
 
 	private final class Transactions extends AbstractReactiveTransactionManager {
@@ -61,7 +86,22 @@ class ReactiveTransactionTests implements AfterCommit.Message {
 
 		@Override
 		protected Object doGetTransaction(TransactionSynchronizationManager manager) {
-			return new Object();
+			return manager.isActualTransactionActive();
+		}
+
+		@Override
+		protected boolean isExistingTransaction(Object transaction) {
+			return (Boolean) transaction;
+		}
+
+		@Override
+		protected Mono<Object> doSuspend(TransactionSynchronizationManager manager, Object transaction) {
+			return Mono.just(transaction);
+		}
+
+		@Override
+		protected Mono<Void> doResume(TransactionSynchronizationManager manager, Object transaction, Object suspended) {
+			return Mono.empty();
 		}
 
 		@Override
