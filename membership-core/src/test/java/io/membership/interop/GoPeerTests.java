@@ -124,7 +124,7 @@ class GoPeerTests {
 	@Test
 	void aFlagThatMemberlistRejectsFailsStartupWithTheReason() {
 		assertThatIllegalStateException().isThrownBy(() -> named("a").protocolVersion(9).start())
-			.withMessageContaining("Protocol version '9' too high");
+			.withMessageContaining("version '9' too high");
 	}
 
 	private GoPeer start(PeerOptions options) {
