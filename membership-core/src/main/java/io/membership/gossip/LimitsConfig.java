@@ -15,7 +15,8 @@ public interface LimitsConfig {
 	 * not cover timers, connections, or the topic and job state of each peer. When it is
 	 * exceeded, the member rejects new data or evicts the oldest. The service catalog has
 	 * a separate budget of the same size. Zero means a quarter of the heap. Raise it for
-	 * a large cluster on a small heap; allow 7 to 15 KB for each member.
+	 * a large cluster on a small heap; allow 7 to 15 KB for each member, and keep it well
+	 * below the size of the heap.
 	 */
 	long memory();
 

@@ -111,7 +111,10 @@ final class FrameBuffer {
 		if (needed <= this.bytes.length) {
 			return;
 		}
-		int capacity = Math.max(needed, (int) Math.min(needed + (long) this.length / 2, this.maxFrameBytes));
+		// Reserve nothing beyond the end of the frame, or frames that fit into the budget
+		// together could refuse each other.
+		int max = Math.min(this.scanner.declaredLength(), this.maxFrameBytes);
+		int capacity = Math.max(needed, (int) Math.min(needed + (long) this.length / 2, max));
 		if (!this.budget.tryReserve(capacity - this.reservedBytes)) {
 			capacity = needed;
 			if (!this.budget.tryReserve(capacity - this.reservedBytes)) {

@@ -21,4 +21,12 @@ public interface FrameScanner {
 	 */
 	int scan(byte[] buffer, int length) throws FrameRefusedException;
 
+	/**
+	 * Returns the length that the bytes scanned so far declare for the frame.
+	 * @return the length, or {@link Integer#MAX_VALUE} if it is not known yet
+	 */
+	default int declaredLength() {
+		return Integer.MAX_VALUE;
+	}
+
 }

@@ -136,14 +136,19 @@ public final class Mailbox<E> {
 	 *
 	 * @param events number of events; with 0, events of one key are always merged
 	 * @param bytes total size of the events that may be dropped
+	 * @param eventsProperty the property that sets the number, if there is one
 	 */
-	public record Limits(int events, long bytes) {
+	public record Limits(int events, long bytes, @Nullable String eventsProperty) {
 
 		/**
-		 * Large enough for any message, and limits the memory that a stuck receiver
-		 * costs.
+		 * Limits the memory that a stuck receiver costs. By default, a transport receives
+		 * no more than this at the same time, which is three of the largest messages.
 		 */
 		private static final long DEFAULT_BYTES = 64L * 1024 * 1024;
+
+		public Limits(int events, long bytes) {
+			this(events, bytes, null);
+		}
 
 		/**
 		 * Returns limits for a listener of a member.
@@ -152,7 +157,8 @@ public final class Mailbox<E> {
 		 * @return the limits, with at most 64 MiB
 		 */
 		public static Limits of(int events, MemoryBudget memory) {
-			return new Limits(events, Math.min(DEFAULT_BYTES, memory.share(MemoryBudget.Use.LISTENERS).limit()));
+			return new Limits(events, Math.min(DEFAULT_BYTES, memory.share(MemoryBudget.Use.LISTENERS).limit()),
+					"membership.events.queue-capacity");
 		}
 
 		/**
@@ -163,6 +169,14 @@ public final class Mailbox<E> {
 			return new Limits(events, DEFAULT_BYTES);
 		}
 
+		/** Returns the limit that a full mailbox has reached, for the log. */
+		String describe(boolean fullByCount) {
+			String property = fullByCount ? this.eventsProperty
+					: (this.bytes < DEFAULT_BYTES) ? "membership.limits.memory" : null;
+			return (fullByCount ? this.events + " events" : this.bytes + " bytes")
+					+ ((property != null) ? "; for larger bursts, raise " + property : "");
+		}
+
 	}
 
 	private final String name;
@@ -170,6 +184,8 @@ public final class Mailbox<E> {
 	private final Consumer<? super E> receiver;
 
 	private final Executor executor;
+
+	private final Limits limits;
 
 	private final MailboxMetrics metrics;
 
@@ -218,6 +234,7 @@ public final class Mailbox<E> {
 		this.name = name;
 		this.receiver = receiver;
 		this.executor = executor;
+		this.limits = limits;
 		this.metrics = metrics;
 		this.runningListeners = runningListeners;
 		this.nanoClock = nanoClock;
@@ -234,21 +251,26 @@ public final class Mailbox<E> {
 		return "of " + events + " (" + (type.isSynthetic() ? type.getNestHost() : type).getName() + ")";
 	}
 
-	/** Adds an event. Events put by one thread are delivered in that order. */
-	public void put(E event) {
+	/**
+	 * Adds an event. Events put by one thread are delivered in that order.
+	 * @return {@code false} if it was dropped
+	 */
+	public boolean put(E event) {
 		int dropped;
+		boolean fullByCount;
 		boolean start;
 		long busyNanos;
 		synchronized (this.queue) {
 			if (this.closed) {
-				return;
+				return false;
 			}
+			fullByCount = this.queue.size() >= this.limits.events();
 			dropped = this.queue.add(event);
 			busyNanos = this.drainScheduled ? this.nanoClock.getAsLong() - this.deliveryStartNanos : 0;
 			start = tryMarkScheduled();
 		}
 		if (dropped > 0) {
-			recordDropped(dropped);
+			recordDropped(dropped, fullByCount);
 		}
 		else if (busyNanos > WARN_INTERVAL.toNanos()
 				&& this.blockedWarningLimit.tryAcquire(this.nanoClock.getAsLong())) {
@@ -259,6 +281,7 @@ public final class Mailbox<E> {
 		if (start) {
 			this.executor.execute(this.drainTask);
 		}
+		return dropped == 0;
 	}
 
 	/** Pauses the delivery. Events are buffered until {@link #resume()}. */
@@ -340,10 +363,11 @@ public final class Mailbox<E> {
 		return true;
 	}
 
-	private void recordDropped(int count) {
+	private void recordDropped(int count, boolean fullByCount) {
 		long total = this.metrics.recordDropped(count);
 		if (this.dropWarningLimit.tryAcquire(this.nanoClock.getAsLong())) {
-			logger.warn("The listener {} is too slow: {} events dropped so far", this.name, total);
+			logger.warn("The listener {} is too slow: {} events dropped so far. Its queue holds {}", this.name, total,
+					this.limits.describe(fullByCount));
 		}
 	}
 

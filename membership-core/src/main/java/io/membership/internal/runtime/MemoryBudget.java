@@ -36,10 +36,11 @@ public final class MemoryBudget {
 		CALLS(3),
 		/**
 		 * Answers to queries that are too large for a packet: those to this member until
-		 * their query ends, and those of this member until they are sent.
+		 * their query ends, and those of this member until they are sent. It equals
+		 * {@link #STREAMS}, so that an answer that has arrived also fits here.
 		 */
-		ANSWERS(13),
-		/** Broadcasts that wait to be gossiped. */
+		ANSWERS(20),
+		/** Broadcasts that wait to be gossiped, except those of the application. */
 		BROADCASTS(5),
 		/** Topic messages of this member that may have to be retransmitted. */
 		TOPIC_SEND(3),
@@ -65,8 +66,11 @@ public final class MemoryBudget {
 		 * that the largest message fits and leaves room for other channels.
 		 */
 		STATE_CALLS(25),
-		/** Events that wait for the listeners of the application. */
-		LISTENERS(8);
+		/**
+		 * Events that wait for one listener of the application. It exceeds
+		 * {@link #STREAMS}, so that all messages that arrive together also fit here.
+		 */
+		LISTENERS(25);
 
 		private final int percent;
 

@@ -2,6 +2,7 @@ package io.membership.internal.wire;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import io.membership.internal.runtime.FrameScanner;
@@ -24,7 +25,7 @@ public final class StreamCodec {
 	/** Type byte and length in front of an encrypted record. */
 	static final int ENCRYPT_HEADER_BYTES = 5;
 
-	private static final int MAX_USER_BYTES_TO_COMPRESS = 1024;
+	private static final int MAX_SMALL_MESSAGE_BYTES = 1024;
 
 	private final CodecSettings settings;
 
@@ -121,10 +122,15 @@ public final class StreamCodec {
 
 	private byte[] encodeBody(Message message) {
 		byte[] plain = MessageCodec.encodeStream(message);
+		boolean large = plain.length > MAX_SMALL_MESSAGE_BYTES;
 		// Do not compress a large user message, such as a direct query. LZW would take
 		// several times as long as all the rest of its processing.
-		boolean large = message instanceof Message.User && plain.length > MAX_USER_BYTES_TO_COMPRESS;
-		return (this.settings.compression() && !large) ? new Compression().compress(plain) : plain;
+		if (!this.settings.compression() || (large && message instanceof Message.User)) {
+			return plain;
+		}
+		// LZW makes dense data a third longer, which could exceed the receiver's limit.
+		return large ? Objects.requireNonNullElse(new Compression().compressIfShorter(plain), plain)
+				: new Compression().compress(plain);
 	}
 
 	private byte[] encode(Message message, byte[] header) {

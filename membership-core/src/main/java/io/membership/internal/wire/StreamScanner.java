@@ -57,6 +57,11 @@ final class StreamScanner implements FrameScanner {
 		return (this.currentPart == Part.DONE && length >= this.position) ? this.position : NEED_MORE;
 	}
 
+	@Override
+	public int declaredLength() {
+		return (this.currentPart == Part.DONE) ? this.position : Integer.MAX_VALUE;
+	}
+
 	private boolean scanLabel(byte[] buffer, int length) throws WireException {
 		int header;
 		try {

@@ -189,7 +189,9 @@ class MailboxTests {
 
 	@Test
 	void aListenerGetsItsShareOfTheMemoryBudget() {
-		assertThat(Limits.of(3, new MemoryBudget(1000))).isEqualTo(new Limits(3, 80));
+		assertThat(Limits.of(3, new MemoryBudget(1000)))
+			.isEqualTo(new Limits(3, 250, "membership.events.queue-capacity"));
+		assertThat(Limits.of(3, new MemoryBudget(2L << 30)).bytes()).as("with a large budget").isEqualTo(64 << 20);
 		assertThat(Limits.of(3)).as("without a budget").isEqualTo(new Limits(3, 64 << 20));
 	}
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.membership.cluster.PendingQuery;
@@ -27,12 +28,16 @@ import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.internal.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A query of this member and its replies. Counts only the first ack and the first answer
  * of each member. Confined to the event loop, except for the methods of the interface.
  */
 final class OutgoingQuery implements PendingQuery {
+
+	private static final Logger logger = LoggerFactory.getLogger(OutgoingQuery.class);
 
 	/**
 	 * Number of answers accepted beyond two per member, for members that join during the
@@ -59,6 +64,9 @@ final class OutgoingQuery implements PendingQuery {
 	private final QueryLimits limits;
 
 	private final MemoryBudget.Share memory;
+
+	/** Grants the permission to warn; shared by all queries of this member. */
+	private final BooleanSupplier warningPermit;
 
 	private final CompletableFuture<@Nullable Void> sent = new CompletableFuture<>();
 
@@ -95,7 +103,8 @@ final class OutgoingQuery implements PendingQuery {
 	private long reservedBytes;
 
 	OutgoingQuery(QueryRequest request, QueryListener listener, @Nullable Set<String> awaitedMembers,
-			LoopCalls loopCalls, ClusterContext context, Consumer<OutgoingQuery> onCancel) {
+			LoopCalls loopCalls, ClusterContext context, BooleanSupplier warningPermit,
+			Consumer<OutgoingQuery> onCancel) {
 		this.request = request;
 		this.awaitedMembers = (awaitedMembers != null) ? new HashSet<>(awaitedMembers) : null;
 		this.listener = listener;
@@ -106,6 +115,7 @@ final class OutgoingQuery implements PendingQuery {
 		this.loopCalls = loopCalls;
 		this.limits = context.config().queries();
 		this.memory = context.memory().share(MemoryBudget.Use.ANSWERS);
+		this.warningPermit = warningPermit;
 		this.onCancel = () -> onCancel.accept(this);
 		loopCalls.failOnClose(this.sent);
 		loopCalls.failOnClose(this.result);
@@ -203,15 +213,25 @@ final class OutgoingQuery implements PendingQuery {
 	private boolean reserveMemoryOrRecordRefusal(String from, int size) {
 		int max = Math.max(this.limits.responseSizeLimit(), this.limits.streamResponseSizeLimit());
 		if (size > max) {
-			recordRefusal(from, describeOversizedResponse(max, size));
+			rejectAnswer(from, describeOversizedResponse(max, size), "membership.queries.stream-response-size-limit");
 			return false;
 		}
 		if (!this.memory.tryReserve(size)) {
-			recordRefusal(from, "the sender of the query has no memory for a response of " + size + " bytes");
+			rejectAnswer(from, "the sender of the query has no memory for a response of " + size + " bytes",
+					"membership.limits.memory");
 			return false;
 		}
 		this.reservedBytes += size;
 		return true;
+	}
+
+	private void rejectAnswer(String from, String reason, String property) {
+		if (this.warningPermit.getAsBoolean()) {
+			logger.warn(
+					"The answer of '{}' to the query '{}' is rejected: {}. Ask for less, or raise {} on this member",
+					SafeText.of(from), SafeText.of(this.request.name()), reason, property);
+		}
+		recordRefusal(from, reason);
 	}
 
 	/** Describes an oversized answer in Serf's words. */

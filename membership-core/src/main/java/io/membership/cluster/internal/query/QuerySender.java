@@ -30,6 +30,7 @@ import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.internal.wire.WireBytes;
@@ -61,6 +62,8 @@ public final class QuerySender {
 	private static final int MAX_OPEN_CALLS_PER_MEMBER = 2000;
 
 	private final Map<List<String>, Integer> openCallsByRecipient = new ConcurrentHashMap<>();
+
+	private final RateLimit warningLimit = new RateLimit(Duration.ofMinutes(1));
 
 	private final ClusterContext context;
 
@@ -143,6 +146,7 @@ public final class QuerySender {
 			long flags = flagsFor(request)
 					| (needsStreamOrThrowIfTooLarge(request, filters, timeout) ? SerfMessage.Query.FLAG_ON_STREAM : 0);
 			OutgoingQuery query = new OutgoingQuery(request, listener, awaitedMembers, this.loopCalls, this.context,
+					() -> this.warningLimit.tryAcquire(this.context.now()),
 					(cancelled) -> this.context.runtime().execute(() -> this.pendingQueries.close(cancelled)));
 			if (request.isDirect()) {
 				this.openCallsByRecipient.merge(request.nodes(), 1, Integer::sum);

@@ -110,7 +110,7 @@ public final class Replies {
 		return deliverToSender(query, encoded, (address) -> {
 			if (!memory.tryReserve(size)) {
 				String reason = "no memory for a response of " + encoded.length + " bytes";
-				sendPacket(query, encodeRefusal(query, reason));
+				sendPacket(query, refuseForLackOfMemory(query, reason));
 				return CompletableFuture
 					.failedFuture(new IOException("There is " + reason + "; raise membership.limits.memory"));
 			}
@@ -143,7 +143,7 @@ public final class Replies {
 			case NEW -> null;
 			case DUPLICATE -> this.directQueries.cachedReply(query);
 			case OTHER_RUN -> encodeRefusal(query, "it may have restarted since the request was sent");
-			case FULL -> encodeRefusal(query, "it has no memory for more callers; raise membership.limits.memory");
+			case FULL -> refuseForLackOfMemory(query, "it has no memory for more callers");
 		};
 		if (reply != null) {
 			send(query, reply);
@@ -192,6 +192,15 @@ public final class Replies {
 		if (query.acceptsRefusals()) {
 			send(query, encodeRefusal(query, reason));
 		}
+	}
+
+	/** Logs that this member lacks memory, and returns the refusal for the sender. */
+	private byte[] refuseForLackOfMemory(SerfMessage.Query query, String reason) {
+		String advice = reason + "; raise membership.limits.memory";
+		if (this.warningRateLimit.tryAcquire(this.context.now())) {
+			logger.warn("This member refuses the query '{}': {}", SafeText.of(query.name()), advice);
+		}
+		return encodeRefusal(query, advice);
 	}
 
 	private byte[] encodeRefusal(SerfMessage.Query query, String reason) {

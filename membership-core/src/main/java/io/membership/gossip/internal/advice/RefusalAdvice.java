@@ -43,6 +43,8 @@ public final class RefusalAdvice {
 			entry(WireDrop.VERSION_INVALID,
 					new Advice("speaks another version of the protocol",
 							"Compare membership.protocol and membership.versions of both members.")),
+			entry(WireDrop.TOO_LARGE, new Advice("sends a message or a state that is too large for this member",
+					"If it is a member, raise membership.limits.memory here to more than five times that size, and the heap with it. Nothing can exceed 20 MiB.")),
 			entry(GossipDrop.METADATA_TOO_LARGE,
 					new Advice("has more than 512 bytes of tags or metadata",
 							"Shorten the tags or metadata of that member.")),
@@ -77,8 +79,9 @@ public final class RefusalAdvice {
 					new Advice("stopped receiving on an open connection, which was replaced",
 							"Unless that member was paused or has failed, check for firewalls that drop connections.")),
 			entry(TransportDrop.BYTE_BUDGET, new Advice(
-					"sends more than this member has memory for, or does not read what this member sends",
-					"Raise membership.limits.memory and TransportConfig.inboundByteBudget if it is a member. Otherwise, restrict access to the gossip port.")));
+					"and this member exchange more data than this member has memory for, in either direction",
+					"If it is a member, raise membership.limits.memory here to more than five times the data in transit, and the heap with it. "
+							+ "That data must also fit into TransportConfig.inboundByteBudget, 64 MiB by default. Otherwise, restrict access to the gossip port.")));
 
 	private RefusalAdvice() {
 	}

@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.membership.Addresses;
@@ -310,7 +311,7 @@ public final class GossipCore {
 		return this.applicationCalls;
 	}
 
-	Subscription subscribe(String name, MemberlistListener listener, boolean paused) {
+	Subscription subscribe(String name, MemberlistListener listener, boolean paused, Predicate<Notice> wanted) {
 		return this.subscribers.add(name, (notice) -> {
 			if (notice instanceof Notice.Change change) {
 				listener.memberEvent(change.event());
@@ -319,7 +320,7 @@ public final class GossipCore {
 				// A listener may modify the array, so each one gets a copy.
 				listener.message(message.payload().clone());
 			}
-		}, paused);
+		}, paused, wanted, true);
 	}
 
 	MemberView memberView() {

@@ -1,11 +1,13 @@
 package io.membership.gossip.internal.send;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 import io.membership.gossip.Memberlist;
@@ -15,6 +17,9 @@ import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.QueueKind;
 import io.membership.gossip.internal.rules.Formulas;
 import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.RateLimit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Queues membership and application broadcasts, and divides each packet between them.
@@ -27,6 +32,8 @@ import io.membership.internal.runtime.MemoryBudget;
  */
 public final class BroadcastQueues {
 
+	private static final Logger logger = LoggerFactory.getLogger(BroadcastQueues.class);
+
 	/**
 	 * The membership queue may use half of the memory, and any other queue a tenth. Five
 	 * others are usually in use: Serf's intents, queries and events, and two for direct
@@ -38,7 +45,10 @@ public final class BroadcastQueues {
 
 	private final DefaultTransmitLimitedQueue membershipQueue;
 
-	/** Holds the broadcasts of {@link Memberlist#broadcast}. */
+	/**
+	 * Holds the broadcasts of {@link Memberlist#broadcast}. They do not come from peers,
+	 * so only their number is limited.
+	 */
 	private final DefaultTransmitLimitedQueue userQueue;
 
 	/** The non-membership queues, in the order in which they are drained. */
@@ -67,6 +77,10 @@ public final class BroadcastQueues {
 
 	private final MemoryBudget.Share memory;
 
+	private final LongSupplier nanoClock;
+
+	private final RateLimit dropWarningLimit = new RateLimit(Duration.ofSeconds(30));
+
 	private Runnable onQueued = () -> {
 	};
 
@@ -74,24 +88,28 @@ public final class BroadcastQueues {
 
 	private long dropCountInMetrics;
 
+	private long loggedDropsForMemory;
+
 	/**
 	 * Creates empty queues.
 	 * @param clusterSize returns the size of the cluster
 	 * @param maxMembership returns the capacity of the membership queue
 	 * @param metrics receives the queue depths
 	 * @param callbacks runs the callbacks of {@link Memberlist#broadcast}
-	 * @param memory the memory for all queues
+	 * @param memory the memory for all queues except the application's
+	 * @param nanoClock monotonic time in nanoseconds
 	 */
 	public BroadcastQueues(MemberlistConfig config, IntSupplier clusterSize, IntSupplier maxMembership,
-			MemberlistMetrics metrics, Executor callbacks, MemoryBudget.Share memory) {
+			MemberlistMetrics metrics, Executor callbacks, MemoryBudget.Share memory, LongSupplier nanoClock) {
 		this.memory = memory;
-
+		this.nanoClock = nanoClock;
 		this.retransmitMultiplier = config.gossip().retransmitMultiplier();
 		this.membershipQueue = new DefaultTransmitLimitedQueue(clusterSize, this.retransmitMultiplier, maxMembership,
 				memory.limit() / 2, Runnable::run);
 		this.clusterSize = clusterSize;
 		this.config = config;
-		this.userQueue = newQueue(clusterSize, this.retransmitMultiplier, callbacks);
+		this.userQueue = new DefaultTransmitLimitedQueue(clusterSize, this.retransmitMultiplier,
+				config.gossip()::maxBroadcasts, Long.MAX_VALUE, callbacks);
 		this.nonMembershipQueues.add(this.userQueue);
 		this.directUpdateCopies = newOldestFirstQueue(() -> 1, 1);
 		this.directMessageCopies = newOldestFirstQueue(() -> 1, 1);
@@ -115,8 +133,7 @@ public final class BroadcastQueues {
 	 * the membership updates.
 	 */
 	public BroadcastQueue newUpdateQueue(QueueKind kind) {
-		return addProtocolQueue(kind,
-				addNonMembershipQueue(newQueue(this.clusterSize, this.retransmitMultiplier, Runnable::run)),
+		return addProtocolQueue(kind, addNonMembershipQueue(newQueue(this.clusterSize, this.retransmitMultiplier)),
 				this.directUpdateCopies);
 	}
 
@@ -127,7 +144,7 @@ public final class BroadcastQueues {
 	public BroadcastQueue newMessageQueue(QueueKind kind, boolean oldestFirst) {
 		return addProtocolQueue(kind,
 				addNonMembershipQueue(oldestFirst ? newOldestFirstQueue(this.clusterSize, this.retransmitMultiplier)
-						: newQueue(this.clusterSize, this.retransmitMultiplier, Runnable::run)),
+						: newQueue(this.clusterSize, this.retransmitMultiplier)),
 				this.directMessageCopies);
 	}
 
@@ -167,7 +184,7 @@ public final class BroadcastQueues {
 	}
 
 	public DefaultTransmitLimitedQueue newSendOnceQueue() {
-		return addNonMembershipQueue(newQueue(() -> 1, 1, Runnable::run));
+		return addNonMembershipQueue(newQueue(() -> 1, 1));
 	}
 
 	/**
@@ -249,9 +266,9 @@ public final class BroadcastQueues {
 		return (this.nonMembershipCreditBytes >= next + overhead) ? this.nonMembershipCreditBytes : 0;
 	}
 
-	private DefaultTransmitLimitedQueue newQueue(IntSupplier size, int multiplier, Executor callbacks) {
+	private DefaultTransmitLimitedQueue newQueue(IntSupplier size, int multiplier) {
 		return new DefaultTransmitLimitedQueue(size, multiplier, this.config.gossip()::maxBroadcasts,
-				maxBytesPerQueue(), callbacks);
+				maxBytesPerQueue(), Runnable::run);
 	}
 
 	private long maxBytesPerQueue() {
@@ -282,12 +299,23 @@ public final class BroadcastQueues {
 		this.metrics.setBroadcastQueueSize(depthsByKind(), Math.max(queuedBytes(),
 				this.directUpdateCopies.messageBytes() + this.directMessageCopies.messageBytes()));
 		this.memory.adjustUsed(this.membershipQueue.estimatedMemoryBytes()
-				+ sumOverNonMembershipQueues(DefaultTransmitLimitedQueue::estimatedMemoryBytes)
+				+ sumOverNonMembershipQueues((queue) -> (queue != this.userQueue) ? queue.estimatedMemoryBytes() : 0)
 				+ this.directUpdateCopies.estimatedMemoryBytes() + this.directMessageCopies.estimatedMemoryBytes()
 				- this.memory.used());
 		long drops = sumOverNonMembershipQueues(DefaultTransmitLimitedQueue::dropped);
 		this.metrics.add(Counter.BROADCASTS_DROPPED, drops - this.dropCountInMetrics);
+		if (drops > this.dropCountInMetrics && this.dropWarningLimit.tryAcquire(this.nanoClock.getAsLong())) {
+			logDrops(drops);
+		}
 		this.dropCountInMetrics = drops;
+	}
+
+	private void logDrops(long drops) {
+		long forMemory = sumOverNonMembershipQueues(DefaultTransmitLimitedQueue::droppedForMemory);
+		logger.warn("A broadcast queue is full: {} messages dropped so far. Send smaller bursts, or raise {}", drops,
+				(forMemory > this.loggedDropsForMemory) ? "membership.limits.memory"
+						: "membership.gossip.max-broadcasts, and with the Serf protocol also BroadcastLimits.maxDepth");
+		this.loggedDropsForMemory = forMemory;
 	}
 
 	/**

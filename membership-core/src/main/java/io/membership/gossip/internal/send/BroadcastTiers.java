@@ -46,6 +46,9 @@ public final class BroadcastTiers {
 
 	private long droppedCount;
 
+	/** The part of {@link #droppedCount} that the memory limit has caused. */
+	private long droppedForMemoryCount;
+
 	/**
 	 * Creates an empty queue.
 	 * @param oldestFirst whether items with equal transmit counts are ordered by age
@@ -184,11 +187,13 @@ public final class BroadcastTiers {
 	public void prune(int max) {
 		while (this.items.size() > max || estimatedMemoryBytes() > this.maxBytes) {
 			QueuedBroadcast item = this.items.last();
-			removeAndCollectCallback(item);
 			// A message that can expire counts as dropped only if it was never sent and
 			// has not expired yet.
-			this.droppedCount += (item.expiryCheck == null || (item.transmits == 0 && !item.expiryCheck.getAsBoolean()))
-					? 1 : 0;
+			if (item.expiryCheck == null || (item.transmits == 0 && !item.expiryCheck.getAsBoolean())) {
+				this.droppedCount++;
+				this.droppedForMemoryCount += (this.items.size() > max) ? 0 : 1;
+			}
+			removeAndCollectCallback(item);
 		}
 	}
 
@@ -228,6 +233,10 @@ public final class BroadcastTiers {
 
 	public long droppedCount() {
 		return this.droppedCount;
+	}
+
+	public long droppedForMemoryCount() {
+		return this.droppedForMemoryCount;
 	}
 
 	private void removeAndCollectCallback(QueuedBroadcast item) {

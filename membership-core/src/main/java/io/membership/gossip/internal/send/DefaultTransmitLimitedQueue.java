@@ -137,6 +137,11 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 		return this.tiers.withLock(BroadcastTiers::droppedCount);
 	}
 
+	/** Returns the part of {@link #dropped()} that the memory limit has caused. */
+	long droppedForMemory() {
+		return this.tiers.withLock(BroadcastTiers::droppedForMemoryCount);
+	}
+
 	/** Returns the length of the first message; 0 if there is none. */
 	public int firstMessageLength() {
 		return this.tiers.withLock(BroadcastTiers::firstMessageLength);

@@ -21,6 +21,8 @@ import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.wire.Message;
+import io.membership.internal.wire.WireDrop;
+import io.membership.internal.wire.WireException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -213,6 +215,9 @@ public final class PushPull {
 
 					@Override
 					public void onFailure(IOException cause) {
+						if (cause instanceof WireException refusal && refusal.reason() == WireDrop.TOO_LARGE) {
+							logRejectedMerge(to.getAddress().getHostAddress(), refusal);
+						}
 						withMetrics(outcome).onFailure(cause);
 					}
 

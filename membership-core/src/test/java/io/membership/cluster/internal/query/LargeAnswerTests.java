@@ -147,11 +147,11 @@ class LargeAnswerTests extends ClusterScenario {
 		run(5);
 		this.nodes.subList(1, 5).forEach((node) -> node.onQuery((query) -> query.respond(LARGE)));
 		QueryResult result = ask();
-		// 13 percent of the memory
-		assertThat(result.answers()).hasSize(2);
-		assertThat(result.refusals()).hasSize(2)
+		// 20 percent of the memory
+		assertThat(result.answers()).hasSize(3);
+		assertThat(result.refusals()).hasSize(1)
 			.allSatisfy((from, reason) -> assertThat(reason).startsWith("the sender of the query has no memory"));
-		assertThat(ask().answers()).hasSize(2);
+		assertThat(ask().answers()).hasSize(3);
 		expectNoMemoryTaken();
 	}
 

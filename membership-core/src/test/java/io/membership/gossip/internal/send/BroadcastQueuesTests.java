@@ -76,7 +76,8 @@ class BroadcastQueuesTests {
 		assertThat(metrics.count(Counter.BROADCASTS_DROPPED)).isEqualTo(2);
 		assertThat(metrics.broadcastQueueDepth()).as("with its own announcement").isEqualTo(4);
 		assertThat(InternalMemberlist.of(a.memberlist()).memory().share(MemoryBudget.Use.BROADCASTS).used())
-			.isGreaterThan(metrics.broadcastQueueBytes());
+			.as("the announcement with its overhead, but not the broadcasts of the application")
+			.isBetween(250L, 2 * 350L);
 		this.cluster.start("b").join(a);
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(InternalMemberlist.of(a.memberlist()).memory().share(MemoryBudget.Use.BROADCASTS).used()).isZero();
@@ -86,7 +87,7 @@ class BroadcastQueuesTests {
 	void directCopiesThatOutlastTheirGossipCountTowardTheirOwnQueue() {
 		MemberlistMetrics metrics = new MemberlistMetrics(0, new MailboxMetrics());
 		BroadcastQueues queues = new BroadcastQueues(MemberlistConfig.lan("a"), () -> 3, () -> 100, metrics,
-				Runnable::run, new MemoryBudget(1 << 24).share(MemoryBudget.Use.BROADCASTS));
+				Runnable::run, new MemoryBudget(1 << 24).share(MemoryBudget.Use.BROADCASTS), () -> 0);
 		BroadcastQueue events = queues.newMessageQueue(QueueKind.EVENT, true);
 		BroadcastQueue queries = queues.newMessageQueue(QueueKind.QUERY, false);
 		List.of(events, queries, queries).forEach((queue) -> queue.gossipAndSendDirect(new byte[10], null, null));

@@ -116,7 +116,9 @@ final class Channel implements StateChannel, Topic.Listener {
 		}
 		this.metrics.increment(Counter.DEFERRED);
 		if (this.warningRateLimit.tryAcquire(this.runtime.nanoTime())) {
-			logger.warn("A change of channel {} was not broadcast because {}; the other members will fetch it over TCP",
+			logger.warn(
+					"A change of channel {} was not broadcast because {}. The other members fetch it over TCP, "
+							+ "so it is lost if this member stops first",
 					name(), fits ? "the send queue is full" : "it exceeds 1 MiB");
 		}
 		if (!this.resyncPending) {
@@ -219,10 +221,10 @@ final class Channel implements StateChannel, Topic.Listener {
 		if (message.length == 1 && message[0] == TYPE_RESYNC) {
 			this.exchange.exchangeSoon(sender);
 		}
-		else if (message.length == 0 || message[0] != TYPE_CHANGE || message.length - 1 > this.config.maxStateBytes()) {
+		else if (message.length == 0 || message[0] != TYPE_CHANGE) {
 			this.metrics.increment(Counter.REFUSED);
 		}
-		else {
+		else if (!this.exchange.refuseIfOversized(message.length - 1)) {
 			this.metrics.increment(Counter.CHANGES_RECEIVED);
 			// A change can arrive before gossip has delivered its sender's channels tag.
 			// The state may reject a change from a member that it does not know yet, so
@@ -276,10 +278,7 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	void receive(ChannelMessage message, int bytes) {
 		this.metrics.add(Counter.BYTES_RECEIVED, bytes);
-		if (bytes > this.config.maxStateBytes()) {
-			this.metrics.increment(Counter.REFUSED);
-		}
-		else {
+		if (!this.exchange.refuseIfOversized(bytes)) {
 			this.exchange.receive(message);
 		}
 	}

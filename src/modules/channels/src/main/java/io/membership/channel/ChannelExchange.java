@@ -440,18 +440,27 @@ final class ChannelExchange {
 		}, this::exchangeSoon);
 	}
 
+	/** Counts and logs a change or a message that exceeds the channel's limit. */
+	boolean refuseIfOversized(int bytes) {
+		int limit = this.channel.config().maxStateBytes();
+		if (bytes > limit) {
+			this.channel.metrics().increment(Counter.REFUSED);
+			if (this.warningRateLimit.tryAcquire(this.runtime.nanoTime())) {
+				logger.warn(
+						"Channel {} cannot stay in sync: {} bytes are over the limit of {}. Raise "
+								+ "StateChannelConfig.maxStateBytes, up to 19 MiB, or transfer smaller differences",
+						this.channel.name(), bytes, limit);
+			}
+		}
+		return bytes > limit;
+	}
+
 	private void send(ClusterMember to, ChannelMessage message) {
 		byte[] encoded = ChannelMessage.encode(message);
-		ChannelMetrics metrics = this.channel.metrics();
-		int limit = this.channel.config().maxStateBytes();
-		if (encoded.length > limit) {
-			metrics.increment(Counter.REFUSED);
-			if (this.warningRateLimit.tryAcquire(this.runtime.nanoTime())) {
-				logger.warn("Missed changes of channel {} cannot be repaired: {} bytes are over the limit of {}",
-						this.channel.name(), encoded.length, limit);
-			}
+		if (refuseIfOversized(encoded.length)) {
 			return;
 		}
+		ChannelMetrics metrics = this.channel.metrics();
 		metrics.add(Counter.BYTES_SENT, encoded.length);
 		this.host.sendOnStream(to.address(), new Message.Extension(Message.Extension.Kind.CHANNEL, encoded),
 				() -> this.retries = 0, (failure) -> {

@@ -14,7 +14,8 @@ import io.membership.internal.SettingRules;
  * @param exchangeInterval time between exchanges of the state with a random member, with
  * jitter; grows with the number of members like the push/pull interval of the gossip
  * layer. Zero disables periodic exchanges
- * @param maxStateBytes largest change or state that is sent and accepted
+ * @param maxStateBytes largest change or state that is sent and accepted; it must also
+ * fit into a fifth of the receiver's memory budget
  * @param onEventLoop whether the state is called on the event loop of the member,
  * together with the rest of the protocol. Only for state machines that never block and
  * take microseconds; a slower one makes the member appear to have failed

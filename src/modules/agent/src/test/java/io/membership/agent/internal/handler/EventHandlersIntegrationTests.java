@@ -91,7 +91,7 @@ class EventHandlersIntegrationTests {
 			assertThat(log.messages()).noneMatch((line) -> line.contains("dropped"));
 			publish("wanted");
 			eventually(() -> assertThat(log.messages())
-				.contains("The " + listener + " is too slow: 1 events dropped so far"));
+				.anyMatch((line) -> line.startsWith("The " + listener + " is too slow: 1 events dropped so far")));
 			this.applications.closeAll();
 			assertThat(log.messages()).anyMatch((line) -> line.startsWith("Discarded ") && line.contains(listener));
 		}
