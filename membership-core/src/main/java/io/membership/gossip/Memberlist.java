@@ -67,6 +67,11 @@ public interface Memberlist extends Membership {
 	/**
 	 * Joins the cluster through known addresses, and exchanges the full state with each
 	 * of them. Host names are resolved, and every resolved address is tried.
+	 * <p>
+	 * The result waits until the {@link AliveDelegate} has decided on the received
+	 * members and {@link UserDelegate#mergeRemoteState} has returned, unless a delegate
+	 * is the caller. If they need more than a minute, it completes with a warning in the
+	 * log.
 	 * @param addresses {@code host}, {@code host:port}, {@code [v6]:port} or
 	 * {@code name/host:port}; without a port, {@link NetworkConfig#seedPort()} is used
 	 * @return the number of addresses reached, and the reason for each failure; an
@@ -186,7 +191,8 @@ public interface Memberlist extends Membership {
 	 * Sends a message to a member by TCP. Success does not prove delivery: a peer that
 	 * rejects the message, for example for lack of memory, also closes the connection.
 	 * @param to the member
-	 * @param message the bytes, at most 20 MiB
+	 * @param message the bytes, at most 20 MiB and a fifth of the receiver's
+	 * {@link LimitsConfig#memory()}
 	 * @return completes when the peer has closed the connection, which it does after
 	 * reading; fails with an {@link IOException}, or with an
 	 * {@link IllegalArgumentException} if the message is too large
@@ -196,7 +202,8 @@ public interface Memberlist extends Membership {
 	/**
 	 * Sends a message to an address by TCP.
 	 * @param to the address of a node
-	 * @param message the bytes, at most 20 MiB
+	 * @param message the bytes, at most 20 MiB and a fifth of the receiver's
+	 * {@link LimitsConfig#memory()}
 	 * @return completes when the peer has closed the connection, which it does after
 	 * reading; fails with an {@link IOException}, or with an
 	 * {@link IllegalArgumentException} if the message is too large

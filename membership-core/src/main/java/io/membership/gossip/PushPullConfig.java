@@ -21,8 +21,9 @@ public interface PushPullConfig {
 
 	/**
 	 * How long an exchange waits for the state that a {@link UserDelegate} provides
-	 * before it sends the previous one. Raise it if the state takes longer to collect;
-	 * joins and exchanges then take longer, too.
+	 * before it sends the previous one. Raise it if the state takes longer to collect. A
+	 * join waits for at least {@link TransportConfig#tcpTimeout()}, and a joining member
+	 * is then refused instead.
 	 */
 	Duration userStateTimeout();
 

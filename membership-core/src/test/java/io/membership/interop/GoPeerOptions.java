@@ -71,6 +71,10 @@ final class GoPeerOptions implements PeerOptions {
 		return flag("ack-payload", hex(payload));
 	}
 
+	GoPeerOptions tcpTimeout(Duration timeout) {
+		return flag("tcp-timeout", timeout.toMillis() + "ms");
+	}
+
 	@Override
 	public GoPeerOptions gossipInterval(Duration interval) {
 		return flag("gossip-interval", interval);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
@@ -47,6 +48,8 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 
 	private volatile String localState;
 
+	private volatile Duration localStateDelay = Duration.ZERO;
+
 	JavaPeer(MemberlistConfig config, TransportFactory transports, String localState, String ackPayload)
 			throws IOException {
 		this.localState = localState;
@@ -54,6 +57,10 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 				Delegates.none().withEvents(this).withUser(this).withConflict(this).withPing(this), transports);
 		this.memberlist.start();
 		this.memberlist.setAckPayload(bytes(ackPayload));
+	}
+
+	void delayLocalState(Duration delay) {
+		this.localStateDelay = delay;
 	}
 
 	Memberlist memberlist() {
@@ -228,6 +235,7 @@ final class JavaPeer implements Peer, EventDelegate, UserDelegate, ConflictDeleg
 
 	@Override
 	public byte[] localState(boolean join) {
+		LockSupport.parkNanos(this.localStateDelay.toNanos());
 		return bytes(this.localState);
 	}
 

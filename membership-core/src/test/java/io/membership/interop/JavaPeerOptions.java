@@ -88,6 +88,11 @@ final class JavaPeerOptions implements PeerOptions {
 		return this;
 	}
 
+	JavaPeerOptions tcpTimeout(Duration timeout) {
+		this.config = this.config.withTransport((transport) -> transport.withTcpTimeout(timeout));
+		return this;
+	}
+
 	@Override
 	public JavaPeerOptions gossipInterval(Duration interval) {
 		this.config = this.config.withGossip((gossip) -> gossip.withInterval(interval));

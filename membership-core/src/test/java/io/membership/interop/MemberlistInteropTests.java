@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.membership.testing.Eventually;
 import io.membership.testing.GoPeerException;
 import io.membership.testing.RequiresGoMemberlist;
 import org.junit.jupiter.api.Test;
@@ -153,6 +154,16 @@ class MemberlistInteropTests {
 			assertThat(b.remoteStates(false)).contains("newer state of a");
 			assertThat(a.remoteStates(false)).contains(large);
 		});
+	}
+
+	@Test
+	void aGoMemberThatJoinsGetsTheStateOfASlowSeed() {
+		JavaPeer seed = (JavaPeer) this.cluster.start(new JavaPeerOptions("seed").tcpTimeout(Eventually.TIMEOUT));
+		seed.localState("slow state");
+		seed.delayLocalState(Duration.ofMillis(1500));
+		Peer go = this.cluster.start(new GoPeerOptions("go").tcpTimeout(Eventually.TIMEOUT));
+		go.join(seed.joinAddress());
+		eventually().untilAsserted(() -> assertThat(go.remoteStates(true)).containsExactly("slow state"));
 	}
 
 	@ParameterizedTest

@@ -1,9 +1,12 @@
 package io.membership.gossip.internal;
 
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.membership.Subscription;
 import io.membership.gossip.Delegates;
+import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
@@ -35,6 +38,21 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 	 * @return whether the member list is still incomplete for that reason
 	 */
 	boolean isJoiningLargeCluster();
+
+	/**
+	 * Like {@link #join(Collection)}, for a layer that joins on behalf of another thread.
+	 * @param fromDelegate the result of {@link #isDelegateThread()} on that thread
+	 */
+	CompletableFuture<JoinResult> join(Collection<String> addresses, boolean fromDelegate);
+
+	/** Returns whether the caller is a delegate, which must not wait for itself. */
+	boolean isDelegateThread();
+
+	/**
+	 * Completes when the delegates have handled the joins that are pending now, or with a
+	 * warning after a minute. Fails if the member stops first.
+	 */
+	CompletableFuture<?> whenPendingJoinsHandled();
 
 	/** Returns whether a started member is still recovering from a pause. */
 	boolean isStalled();

@@ -64,6 +64,11 @@ public final class RunningListeners {
 		return running.stream().map((call) -> call.thread).toList();
 	}
 
+	/** Returns whether the current thread is in one of the calls. */
+	public boolean includesCurrentThread() {
+		return this.calls.stream().anyMatch((call) -> call.thread.equals(Thread.currentThread()));
+	}
+
 	private List<Call> awaitedCalls() {
 		return this.calls.stream().filter((call) -> !isShuttingDown(call.thread)).toList();
 	}

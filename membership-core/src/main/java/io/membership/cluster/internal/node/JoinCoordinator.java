@@ -8,14 +8,14 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.members.Intents;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.LoopCalls;
 
 /**
  * Joins other members at the application's request, and announces this member after every
  * join. Confined to the event loop, except for {@link #join}.
  */
-record JoinCoordinator(Lifecycle lifecycle, Memberlist memberlist, StateExchange stateExchange, Intents intents,
+record JoinCoordinator(Lifecycle lifecycle, InternalMemberlist memberlist, StateExchange stateExchange, Intents intents,
 		LoopCalls loopCalls) {
 
 	/**
@@ -43,11 +43,12 @@ record JoinCoordinator(Lifecycle lifecycle, Memberlist memberlist, StateExchange
 			return CompletableFuture.failedFuture(new IllegalStateException("Serf can't Join after Leave or Shutdown"));
 		}
 		List<String> copy = List.copyOf(addresses);
+		boolean fromDelegate = this.memberlist.isDelegateThread();
 		// Attach the callback on the event loop. If the join has already completed, the
 		// callback runs on the attaching thread, and it uses state confined to the loop.
 		return this.loopCalls.call((result) -> {
 			onStarted.run();
-			this.memberlist.join(copy).thenApply((joined) -> {
+			this.memberlist.join(copy, fromDelegate).thenApply((joined) -> {
 				onCompleted.run();
 				broadcastJoinIfReached(joined.reached());
 				return joined;

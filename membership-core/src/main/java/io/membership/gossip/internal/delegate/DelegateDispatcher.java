@@ -3,6 +3,8 @@ package io.membership.gossip.internal.delegate;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -21,6 +23,7 @@ import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.RunningListeners;
 import io.membership.internal.runtime.Subscribers;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireBytes;
@@ -60,16 +63,18 @@ public final class DelegateDispatcher {
 
 	private volatile boolean joiningLargeCluster;
 
+	private BooleanSupplier latestJoinMerged = () -> true;
+
 	public DelegateDispatcher(NodeContext context, Delegates delegates, Subscribers<Notice> subscribers,
-			VetoRunner vetoRunner, boolean hasProtocolLayer, Consumer<Member> extensionMemberListener) {
+			RunningListeners delegateCalls, boolean hasProtocolLayer, Consumer<Member> extensionMemberListener) {
 		this.context = context;
 		this.delegates = delegates;
 		this.subscribers = subscribers;
-		this.vetoRunner = vetoRunner;
+		this.vetoRunner = new VetoRunner(context, delegateCalls);
 		this.hasProtocolLayer = hasProtocolLayer;
 		this.observerNotifier = new ObserverNotifier(context, delegates.observer());
-		this.applicationMailbox = new Mailbox<>("that calls the delegates", this::deliverToDelegate,
-				context.runtime().blockingExecutor(),
+		this.applicationMailbox = new Mailbox<>("that calls the delegates",
+				(notice) -> delegateCalls.run(() -> deliverToDelegate(notice)), context.runtime().blockingExecutor(),
 				Mailbox.Limits.of(context.config().eventQueueCapacity(), context.memory()), new Notice.OverflowRule(),
 				context.metrics().listenerMetrics(), context.runningListeners(), context::now);
 		this.extensionMemberListener = extensionMemberListener;
@@ -146,12 +151,40 @@ public final class DelegateDispatcher {
 		this.subscribers.publish(message);
 	}
 
-	/** Delivers the state of another member's application. */
-	public void mergeUserState(byte[] state, boolean join) {
+	/**
+	 * Delivers the state of another member's application.
+	 * @return a condition that holds when nothing of a join's state is left to wait for
+	 */
+	public BooleanSupplier mergeUserState(byte[] state, boolean join) {
 		UserDelegate user = this.delegates.user();
 		if (user != null && state.length > 0) {
 			dispatchCall(() -> user.mergeRemoteState(state, join), state.length);
+			AtomicBoolean merged = new AtomicBoolean();
+			// A full mailbox has logged its drops, and would never run the marker.
+			if (join && mergesState() && this.applicationMailbox.put(new Notice.Call(() -> merged.set(true), 0))) {
+				this.latestJoinMerged = merged::get;
+				return this.latestJoinMerged;
+			}
 		}
+		return () -> true;
+	}
+
+	/**
+	 * Returns a condition that holds when the application has merged the states of all
+	 * joins so far, including those of other members.
+	 */
+	public BooleanSupplier trackPendingJoinMerges() {
+		return this.latestJoinMerged;
+	}
+
+	/** Returns whether the application receives the states of other members. */
+	public boolean mergesState() {
+		return this.delegates.user() != null && !this.hasProtocolLayer;
+	}
+
+	/** Returns whether a delegate still has work to do when a join's exchanges end. */
+	public boolean handlesJoins() {
+		return mergesState() || this.delegates.alive() != null;
 	}
 
 	/**

@@ -8,6 +8,7 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.runtime.RunningListeners;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,8 +27,11 @@ public final class VetoRunner {
 
 	private final Executor executor;
 
-	public VetoRunner(NodeContext context) {
+	private final RunningListeners delegateCalls;
+
+	public VetoRunner(NodeContext context, RunningListeners delegateCalls) {
 		this.context = context;
+		this.delegateCalls = delegateCalls;
 		this.executor = new LimitedExecutor(context.runtime().blockingExecutor(), MAX_CONCURRENT_CALLS);
 	}
 
@@ -37,10 +41,10 @@ public final class VetoRunner {
 	 * @param answer receives that result on the event loop
 	 */
 	public void callDelegateAsync(Supplier<@Nullable String> delegateCall, Consumer<@Nullable String> answer) {
-		this.executor.execute(() -> {
+		this.executor.execute(() -> this.delegateCalls.run(() -> {
 			String veto = callDelegate(delegateCall);
 			this.context.runtime().execute(() -> answer.accept(veto));
-		});
+		}));
 	}
 
 	private @Nullable String callDelegate(Supplier<@Nullable String> delegateCall) {

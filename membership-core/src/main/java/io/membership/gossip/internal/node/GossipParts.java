@@ -116,6 +116,9 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 
 	final DelegateDispatcher delegateDispatcher;
 
+	/** The running calls of the delegates that a join may have to wait for. */
+	final RunningListeners delegateCalls = new RunningListeners();
+
 	/** Serializes calls to the metadata delegate. */
 	final Executor metadataDelegateExecutor;
 
@@ -199,9 +202,8 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 		if (!layered) {
 			this.table.setRemovalListener((member) -> this.extension.onMemberChanged(member.toClusterMember(), false));
 		}
-		this.delegateDispatcher = new DelegateDispatcher(this.context, delegates, subscribers,
-				new VetoRunner(this.context), layered,
-				(member) -> this.extension.onMemberChanged(member.toClusterMember(), true));
+		this.delegateDispatcher = new DelegateDispatcher(this.context, delegates, subscribers, this.delegateCalls,
+				layered, (member) -> this.extension.onMemberChanged(member.toClusterMember(), true));
 
 		this.metadataDelegateExecutor = new LimitedExecutor(runtime.blockingExecutor(), 1);
 		BroadcastDelegate supplier = delegates.broadcasts();
@@ -233,15 +235,16 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				suspicions, this.nameClaims, this.stateRepair, capacity, aliveValidator, transitions, this.self);
 		this.capabilityRepair = new CapabilityRepair(this.context, this.table, this.stateRepair,
 				(metadata) -> this.channelSupport.taggedRunId(metadata));
-		this.aliveGate = new AliveGate(this.context, localAddress, this.table, new VetoRunner(this.context),
-				delegates.alive(), this.stateMachine, this.capabilityRepair);
+		this.aliveGate = new AliveGate(this.context, localAddress, this.table,
+				new VetoRunner(this.context, this.delegateCalls), delegates.alive(), this.stateMachine,
+				this.capabilityRepair);
 
 		// Build push/pull and the parts that join, leave and diagnose.
 		LocalState localState = new LocalState(this.context, this.table, this.nameClaims, delegates.user(), layered);
 		this.pushPull = new PushPull(this.context, this.table, this.streams, localState, new StateMerger(this.context,
 				this.table, this.aliveGate, aliveValidator, this.queues.membershipUpdates(), this.delegateDispatcher));
 		this.joiner = new Joiner(this.context, localAddress, this.table, resolver, this.pushPull, this.lostMembers,
-				joins, this.self);
+				joins, this.self, this.delegateDispatcher);
 		this.leaveAnnouncement = new LeaveAnnouncement(this.context, joins, this.self, this.table);
 		SeedSource seeds = new SeedSource(this.context, resolver);
 		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lostMembers,

@@ -2,6 +2,7 @@ package io.membership.gossip.internal.sync;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * exchanges start after a short delay while earlier ones are still open: the concurrency
  * doubles with each delay in which none succeeds. Once a member is reached, the result is
  * reported without waiting for timeouts, and open exchanges continue in the background.
+ * If the application merges states, only silent addresses are left behind, because the
+ * first member to answer may be as new as this one while a slow one has the state.
  * Confined to the event loop.
  */
 final class JoinRun {
@@ -59,6 +63,12 @@ final class JoinRun {
 	private final Set<String> unansweredSeeds = new LinkedHashSet<>();
 
 	private final Map<String, String> failures = new LinkedHashMap<>();
+
+	/** The addresses whose exchange waits for an application's state, on either side. */
+	private final Set<InetSocketAddress> awaitedAddresses = new HashSet<>();
+
+	/** Whether the delegates have handled the state, for each exchange in the result. */
+	private final List<BooleanSupplier> handledConditions = new ArrayList<>();
 
 	/** Open lookups, plus one until {@link #finishAddingTargets()}. */
 	private int pendingAddressSources = 1;
@@ -155,6 +165,9 @@ final class JoinRun {
 		this.tickScheduled = false;
 		this.ticksWithoutSuccess++;
 		if (this.pendingTargets.isEmpty()) {
+			if (this.joiner.mergesState() && !this.awaitedAddresses.isEmpty()) {
+				this.ticksWithoutSuccess = 0;
+			}
 			if (this.reachedCount > 0 && this.ticksWithoutSuccess >= IDLE_TICKS_BEFORE_REPORT) {
 				reportResult();
 			}
@@ -164,6 +177,24 @@ final class JoinRun {
 					Math.min(2 * this.concurrencyLimit, this.joiner.maxConcurrency()));
 		}
 		startExchangesOrFinish();
+	}
+
+	void setAwaited(InetSocketAddress address, boolean awaited) {
+		if (awaited) {
+			this.awaitedAddresses.add(address);
+		}
+		else {
+			this.awaitedAddresses.remove(address);
+		}
+	}
+
+	/**
+	 * Returns whether the delegates have handled what this run has brought, and no state
+	 * is still to come for them.
+	 */
+	boolean isHandled() {
+		this.handledConditions.removeIf(BooleanSupplier::getAsBoolean);
+		return this.handledConditions.isEmpty() && (this.resultReported || !this.joiner.mergesState());
 	}
 
 	void onExchangeSucceeded(InetSocketAddress address, PushPull.MergeResult merged) {
@@ -177,6 +208,9 @@ final class JoinRun {
 			if (this.resultReported) {
 				this.joiner.scheduleFollowUpPushPull();
 			}
+			else {
+				this.handledConditions.add(merged.handled());
+			}
 		}
 		onExchangeEnded(address);
 	}
@@ -189,6 +223,7 @@ final class JoinRun {
 
 	private void onExchangeEnded(InetSocketAddress address) {
 		this.unansweredSeeds.remove(Addresses.format(address));
+		this.awaitedAddresses.remove(address);
 		this.runningExchanges--;
 		startExchangesOrFinish();
 	}
@@ -206,7 +241,7 @@ final class JoinRun {
 				"no answer yet; the attempt continues in the background"));
 		this.onComplete
 			.accept(new Joiner.Attempt(new JoinResult(this.reachedCount, all), Set.copyOf(this.resolvedAddresses),
-					this.firstReachedAddress, this.foundNewMembers, this.foundReusedAddress));
+					this.firstReachedAddress, this.foundNewMembers, this.foundReusedAddress, this::isHandled));
 	}
 
 }

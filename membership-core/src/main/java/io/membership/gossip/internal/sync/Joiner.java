@@ -2,11 +2,14 @@ package io.membership.gossip.internal.sync;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,6 +24,7 @@ import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.advice.ForeignAgents;
 import io.membership.gossip.internal.advice.RefusalAdvice;
 import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.table.LostMembers;
@@ -28,6 +32,7 @@ import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.LruMap;
+import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -57,6 +62,12 @@ public final class Joiner {
 	/** Addresses whose last attempt is remembered. */
 	private static final int MAX_REMEMBERED_ATTEMPTS = 2 * MAX_CONCURRENCY;
 
+	private static final int MAX_REMEMBERED_RUNS = 64;
+
+	private static final Duration DELEGATE_TIMEOUT = Duration.ofMinutes(1);
+
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
 	private final NodeContext context;
 
 	private final LocalAddress localAddress;
@@ -76,10 +87,18 @@ public final class Joiner {
 	private final Map<InetSocketAddress, Diagnosis.Attempt> lastAttemptByAddress = new LruMap<>(
 			MAX_REMEMBERED_ATTEMPTS);
 
+	private final DelegateDispatcher delegates;
+
+	/** Includes the runs that are not handled yet. Bounded for a stuck delegate. */
+	private final Set<JoinRun> recentRuns = Collections.newSetFromMap(new LruMap<>(MAX_REMEMBERED_RUNS));
+
+	private final RateLimit missingStateWarningLimit = new RateLimit(Duration.ofMinutes(1));
+
 	private boolean hasReachedMember;
 
 	public Joiner(NodeContext context, LocalAddress localAddress, MemberTable table, SeedResolver resolver,
-			PushPull pushPull, LostMembers lostMembers, OpenJoins openJoins, LocalMember self) {
+			PushPull pushPull, LostMembers lostMembers, OpenJoins openJoins, LocalMember self,
+			DelegateDispatcher delegates) {
 		this.context = context;
 		this.localAddress = localAddress;
 		this.table = table;
@@ -88,19 +107,58 @@ public final class Joiner {
 		this.lostMembers = lostMembers;
 		this.openJoins = openJoins;
 		this.self = self;
+		this.delegates = delegates;
 	}
 
 	/**
 	 * Joins through addresses in their configured form.
 	 * @param addresses see {@link JoinAddress}
+	 * @param awaitDelegates whether the result waits until the delegates have handled it
 	 * @param done receives the result on the event loop
 	 */
-	public void join(Collection<String> addresses, Consumer<Attempt> done) {
-		newJoinRun(Integer.MAX_VALUE, (address) -> true, done).addSeeds(addresses).finishAddingTargets();
+	public void join(Collection<String> addresses, boolean awaitDelegates, Consumer<JoinResult> done) {
+		newJoinRun(Integer.MAX_VALUE, (address) -> true,
+				(attempt) -> awaitHandled(awaitDelegates ? attempt.handled() : () -> true, this.context.now(),
+						() -> done.accept(attempt.result())))
+			.addSeeds(addresses)
+			.finishAddingTargets();
+	}
+
+	/**
+	 * Waits until the delegates have handled this member's joins so far, and the states
+	 * that have already arrived from other joining members, which may be the only source.
+	 * Later joins do not prolong the wait.
+	 */
+	public void awaitPendingJoins(Runnable then) {
+		List<JoinRun> runs = List.copyOf(this.recentRuns);
+		BooleanSupplier merged = this.delegates.trackPendingJoinMerges();
+		awaitHandled(() -> merged.getAsBoolean() && runs.stream().allMatch(JoinRun::isHandled), this.context.now(),
+				then);
+	}
+
+	private void awaitHandled(BooleanSupplier handled, long since, Runnable then) {
+		if (handled.getAsBoolean()) {
+			then.run();
+		}
+		else if (this.context.now() - since < DELEGATE_TIMEOUT.toNanos()) {
+			this.context.runtime().schedule(POLL_INTERVAL.toNanos(), () -> awaitHandled(handled, since, then));
+		}
+		else {
+			logger.warn("The delegates have not handled a join within a minute, so the application continues "
+					+ "without the cluster's state or members. Take a thread dump to see what blocks them");
+			then.run();
+		}
+	}
+
+	boolean mergesState() {
+		return this.delegates.mergesState();
 	}
 
 	JoinRun newJoinRun(int enough, Predicate<InetSocketAddress> wanted, Consumer<Attempt> done) {
-		return new JoinRun(this, this.context, enough, wanted, done);
+		JoinRun run = new JoinRun(this, this.context, enough, wanted, done);
+		this.recentRuns.removeIf(JoinRun::isHandled);
+		this.recentRuns.add(run);
+		return run;
 	}
 
 	/**
@@ -191,12 +249,19 @@ public final class Joiner {
 	}
 
 	private void startPushPull(InetSocketAddress address, JoinRun run) {
+		run.setAwaited(address, true);
 		this.pushPull.exchange(address, true, new PushPull.ExchangeListener() {
 
 			private boolean open;
 
 			@Override
+			public void onConnecting() {
+				run.setAwaited(address, false);
+			}
+
+			@Override
 			public boolean onConnected() {
+				run.setAwaited(address, true);
 				this.open = Joiner.this.openJoins.tryBeginJoin();
 				return this.open;
 			}
@@ -214,6 +279,9 @@ public final class Joiner {
 
 			@Override
 			public void onFailure(IOException cause) {
+				if (this.open) {
+					warnAboutMissingState(address, cause);
+				}
 				close();
 				onJoinFailed(address, cause, run);
 			}
@@ -226,6 +294,18 @@ public final class Joiner {
 			}
 
 		});
+	}
+
+	/**
+	 * Warns about a seed that has accepted the connection. Unlike an unreachable one, it
+	 * is running, so it may have a state that the application now lacks.
+	 */
+	private void warnAboutMissingState(InetSocketAddress address, IOException cause) {
+		if (mergesState() && !isClosed() && this.missingStateWarningLimit.tryAcquire(this.context.now())) {
+			String seed = Addresses.format(address);
+			logger.warn("The state of the seed {} has not arrived, so the application may lack it: {}", seed,
+					RefusalAdvice.explain(cause, seed, this.context.config()));
+		}
 	}
 
 	private void onAddressReused(InetSocketAddress address, String name, JoinRun run) {
@@ -258,9 +338,11 @@ public final class Joiner {
 	 * @param firstReachedAddress the first address that was reached, or {@code null}
 	 * @param foundNewMembers whether it discovered new live members
 	 * @param foundReusedAddress whether it found another node at the address of a member
+	 * @param handled tells whether the delegates have handled what it has brought
 	 */
 	public record Attempt(JoinResult result, Set<InetSocketAddress> resolvedSeeds,
-			@Nullable InetSocketAddress firstReachedAddress, boolean foundNewMembers, boolean foundReusedAddress) {
+			@Nullable InetSocketAddress firstReachedAddress, boolean foundNewMembers, boolean foundReusedAddress,
+			BooleanSupplier handled) {
 
 		/** Formats the failures as one line of bounded length that is safe to log. */
 		String formatFailures() {

@@ -1,5 +1,6 @@
 package io.membership.gossip.internal.sync;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -15,6 +16,7 @@ import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.AsyncCall;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,9 +25,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Collects the state that this member sends in a push/pull: the known nodes, except
  * departed ones whose name another address claims, and the application's state. The user
- * delegate is called off the event loop, one call at a time; if it times out, its
- * previous result is used. The delegate of a {@link ProtocolLayer} runs on the loop, so
- * it needs neither a timeout nor a cached result. Confined to the event loop.
+ * delegate is called off the event loop, one call at a time. If it fails or times out,
+ * its previous result is used, except in the reply to a join: the joining member would
+ * take that for the cluster's state, so it is refused instead. The delegate of a
+ * {@link ProtocolLayer} runs on the loop, so it needs neither a timeout nor a cached
+ * result. Confined to the event loop.
  */
 public final class LocalState {
 
@@ -33,7 +37,8 @@ public final class LocalState {
 
 	private static final int MAX_USER_STATE_BYTES = 20 * 1024 * 1024;
 
-	private record PendingRequest(boolean join, Consumer<Message.PushPull> consumer, long id) {
+	private record PendingRequest(boolean join, Consumer<Message.PushPull> consumer, @Nullable Runnable refusal,
+			long id) {
 	}
 
 	private final NodeContext context;
@@ -49,6 +54,8 @@ public final class LocalState {
 	private final AsyncCall delegateCall;
 
 	private final Deque<PendingRequest> pendingRequests = new ArrayDeque<>();
+
+	private final RateLimit warningLimit = new RateLimit(Duration.ofSeconds(30));
 
 	private byte[] previousUserState = {};
 
@@ -70,22 +77,33 @@ public final class LocalState {
 	 * @param join whether the exchange is a join
 	 * @param consumer receives the state on the event loop, within the timeout for the
 	 * application's state
+	 * @param refusal runs instead if the delegate provides no state in time; {@code null}
+	 * to use its previous one
 	 */
-	void collect(boolean join, Consumer<Message.PushPull> consumer) {
+	void collect(boolean join, Consumer<Message.PushPull> consumer, @Nullable Runnable refusal) {
 		if (this.userDelegate == null) {
 			consumer.accept(new Message.PushPull(join, collectNodeStates(), this.previousUserState));
 			return;
 		}
 		long token = this.nextRequestId++;
-		this.pendingRequests.add(new PendingRequest(join, consumer, token));
+		this.pendingRequests.add(new PendingRequest(join, consumer, refusal, token));
 		if (!this.hasProtocolLayer) {
 			// The timer is never canceled. It captures only the ID of the request, so
 			// that it does not keep a finished exchange in memory.
-			long timeout = this.context.config().pushPull().userStateTimeout().toNanos();
-			this.context.pauseDetector()
-				.schedule(timeout, () -> completeRequests((request) -> request.id() == token, this.previousUserState));
+			long timeout = Math.max(this.context.config().pushPull().userStateTimeout().toNanos(),
+					join ? this.context.config().transport().tcpTimeout().toNanos() : 0);
+			this.context.pauseDetector().schedule(timeout, () -> onTimeout(token, join));
 		}
 		requestUserState(this.userDelegate, join);
+	}
+
+	private void onTimeout(long token, boolean join) {
+		if (completeRequests((request) -> request.id() == token, null)
+				&& this.warningLimit.tryAcquire(this.context.now())) {
+			logger.warn("UserDelegate.localState is too slow, so {}", join
+					? "other members cannot join this one. Make it faster, or raise membership.transport.tcp-timeout on all members"
+					: "its previous state is sent. Make it faster, or raise PushPullConfig.userStateTimeout");
+		}
 	}
 
 	private void requestUserState(UserDelegate delegate, boolean join) {
@@ -96,12 +114,11 @@ public final class LocalState {
 		// that arrive later wait for the next call.
 		long next = this.nextRequestId;
 		this.delegateCall.<byte[]>start(() -> fetchUserState(delegate, join), (state) -> {
-			byte[] sent = (state != null) ? state : this.previousUserState;
-			if (!this.hasProtocolLayer) {
-				this.previousUserState = sent;
+			if (state != null && !this.hasProtocolLayer) {
+				this.previousUserState = state;
 			}
 			// One result serves all earlier requests that have the same join flag.
-			completeRequests((request) -> request.join() == join && request.id() < next, sent);
+			completeRequests((request) -> request.join() == join && request.id() < next, state);
 			PendingRequest unserved = this.pendingRequests.peek();
 			if (unserved != null) {
 				requestUserState(delegate, unserved.join());
@@ -115,27 +132,40 @@ public final class LocalState {
 			if (state.length <= MAX_USER_STATE_BYTES) {
 				return state;
 			}
-			logger.warn(
-					"The application's state has {} bytes, which exceeds the push/pull limit of {} bytes; {} is sent",
-					state.length, MAX_USER_STATE_BYTES, describeStateSentOnFailure());
+			logger.warn("The application's state has {} bytes, which exceeds the push/pull limit of {} bytes; {}",
+					state.length, MAX_USER_STATE_BYTES, describeFallback());
 		}
 		catch (Throwable ex) {
 			this.context.metrics().listenerMetrics().recordFailure();
-			logger.error("UserDelegate.localState has thrown an exception; {} is sent", describeStateSentOnFailure(),
+			logger.error("UserDelegate.localState has thrown an exception; {}", describeFallback(),
 					SafeText.printable(ex));
 		}
 		return null;
 	}
 
-	private String describeStateSentOnFailure() {
-		return this.hasProtocolLayer ? "an empty state" : "the previous state";
+	private String describeFallback() {
+		return "joins are refused, and other exchanges send "
+				+ (this.hasProtocolLayer ? "an empty state" : "the previous state");
 	}
 
-	private void completeRequests(Predicate<PendingRequest> isServed, byte[] state) {
+	/**
+	 * Completes the matching requests, and returns whether there were any.
+	 * @param state the application's state; {@code null} if it has provided none
+	 */
+	private boolean completeRequests(Predicate<PendingRequest> isServed, byte @Nullable [] state) {
 		List<PendingRequest> served = this.pendingRequests.stream().filter(isServed).toList();
 		this.pendingRequests.removeIf(isServed);
-		served.forEach((request) -> request.consumer()
-			.accept(new Message.PushPull(request.join(), collectNodeStates(), state)));
+		for (PendingRequest request : served) {
+			if (state == null && request.refusal() != null) {
+				request.refusal().run();
+			}
+			else {
+				request.consumer()
+					.accept(new Message.PushPull(request.join(), collectNodeStates(),
+							(state != null) ? state : this.previousUserState));
+			}
+		}
+		return !served.isEmpty();
 	}
 
 	private List<Message.NodeState> collectNodeStates() {

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.membership.Addresses;
@@ -35,6 +36,10 @@ public final class PushPull {
 
 	/** Receives the result of an exchange, on the event loop. */
 	public interface ExchangeListener {
+
+		/** Called when the local state is ready, before the connection is opened. */
+		default void onConnecting() {
+		}
 
 		/**
 		 * Called when the other node has accepted the connection, before it gets the
@@ -84,8 +89,10 @@ public final class PushPull {
 	 * @param reachedOnlySelf whether the only node present there is this member, with its
 	 * current address and incarnation. A member is normally present in its own state, so
 	 * the answer came from this member itself, for example through a load balancer
+	 * @param handled tells whether the application's delegates have handled the state
 	 */
-	public record MergeResult(boolean livenessDiffers, boolean foundNewMembers, boolean reachedOnlySelf) {
+	public record MergeResult(boolean livenessDiffers, boolean foundNewMembers, boolean reachedOnlySelf,
+			BooleanSupplier handled) {
 
 	}
 
@@ -196,10 +203,11 @@ public final class PushPull {
 
 	/** Exchanges the state with a node. */
 	public void exchange(InetSocketAddress with, boolean join, ExchangeListener outcome) {
-		this.localState.collect(join, (state) -> sendState(with, state, outcome));
+		this.localState.collect(join, (state) -> sendState(with, state, outcome), null);
 	}
 
 	private void sendState(InetSocketAddress to, Message.PushPull state, ExchangeListener outcome) {
+		outcome.onConnecting();
 		this.streams.exchange(to, withoutUnreachableSelf(state), this.context.config().transport().tcpTimeout(),
 				new Streams.ReplyHandler() {
 
@@ -242,8 +250,8 @@ public final class PushPull {
 	 * @param from the address of its connection
 	 * @param remote the state of that node
 	 * @param answer receives the reply to send
-	 * @param refused called instead when too many exchanges run at the same time, or the
-	 * node is in another cluster
+	 * @param refused called instead when too many exchanges run at the same time, the
+	 * node is in another cluster, or the application provides no state for a join
 	 * @param done called when the state of that node is no longer needed
 	 */
 	public void respond(InetSocketAddress from, Message.PushPull remote, Consumer<Message.PushPull> answer,
@@ -269,6 +277,10 @@ public final class PushPull {
 			// unreachable.
 			answer.accept(remote.nodes().isEmpty() ? state : withoutUnreachableSelf(state));
 			mergeRequest(from, remote, done);
+		}, !remote.join() ? null : () -> {
+			this.inboundExchanges--;
+			refused.run();
+			done.run();
 		});
 	}
 

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -175,8 +176,10 @@ public final class StateMerger {
 			this.delegateDispatcher.endLargeJoin();
 			logger.info("The cluster has {} members, which are not logged individually", this.table.clusterSize());
 		}
-		this.delegateDispatcher.mergeUserState(merge.remote.userState(), merge.join);
-		merge.onMerged.accept(new PushPull.MergeResult(merge.livenessDiffers, merge.foundNewMembers, merge.onlySelf));
+		BooleanSupplier merged = this.delegateDispatcher.mergeUserState(merge.remote.userState(), merge.join);
+		BooleanSupplier decided = this.aliveGate.trackPendingDecisions(merge.remote.nodes());
+		merge.onMerged.accept(new PushPull.MergeResult(merge.livenessDiffers, merge.foundNewMembers, merge.onlySelf,
+				() -> merged.getAsBoolean() && decided.getAsBoolean()));
 		this.merges.remove();
 		if (isMerging()) {
 			this.context.runtime().execute(() -> startMerge(this.merges.element()));

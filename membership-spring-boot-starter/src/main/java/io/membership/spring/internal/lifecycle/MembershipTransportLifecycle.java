@@ -28,6 +28,9 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
 	private static final Duration MERGE_TIMEOUT = Duration.ofMinutes(1);
 
+	/** Not reached, because the member ends this wait after a minute, with a warning. */
+	private static final Duration DELEGATE_TIMEOUT = Duration.ofMinutes(2);
+
 	/** Limits the wait, because the phase must end in any case. */
 	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
@@ -107,6 +110,9 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 			// or the application would start with a partial list. The list has already
 			// arrived, so only a lack of CPU time can prolong this wait.
 			JoinWait.await(() -> !this.node.memberlist().isJoiningLargeCluster(), MERGE_TIMEOUT);
+			if (!Duration.ZERO.equals(this.joinTimeout)) {
+				JoinWait.await(this.node.memberlist().whenPendingJoinsHandled()::isDone, DELEGATE_TIMEOUT);
+			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
