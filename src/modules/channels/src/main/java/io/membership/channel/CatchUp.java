@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 
 import io.membership.ClusterMember;
@@ -20,7 +21,11 @@ import io.membership.internal.runtime.NodeRuntime;
  * Fetches the state of a channel from another member as early as possible, for
  * {@link StateChannel#catchUp}. Requests are small, so they are repeated with one member
  * after another until one answers: a member may be gone, or not know this one yet. Only
- * the first answer leads to a transfer. Confined to the event loop.
+ * the first answer leads to a transfer.
+ * <p>
+ * A member that has never had the state keeps asking after its callers have timed out, so
+ * that it does not pass its empty copy off as the state. If it turns out that no member
+ * has the state, it declines requests until its copy changes. Confined to the event loop.
  */
 final class CatchUp {
 
@@ -61,6 +66,9 @@ final class CatchUp {
 
 	private final ObjLongConsumer<ClusterMember> requestSender;
 
+	/** Whether the local state is computing or merging a difference. */
+	private final BooleanSupplier localWorkPending;
+
 	private final List<LoopCalls.Result<Boolean>> pendingResults = new ArrayList<>();
 
 	/** The members that were asked, by the number of the exchange. */
@@ -70,7 +78,14 @@ final class CatchUp {
 
 	private boolean running;
 
-	/** Incremented when an attempt ends, so that its pending poll does nothing. */
+	private boolean openedAlone;
+
+	/** Whether the local copy has ever been as complete as any other. */
+	private boolean hasState;
+
+	private boolean callerTimedOut;
+
+	/** Incremented when a timeout ends or is replaced, so that its poll does nothing. */
 	private int generation;
 
 	private int requestCount;
@@ -84,17 +99,47 @@ final class CatchUp {
 	private long lastRefusalAtNanos;
 
 	CatchUp(NodeRuntime runtime, ExtensionHost host, Map<String, ClusterMember> members,
-			ObjLongConsumer<ClusterMember> requestSender) {
+			BooleanSupplier localWorkPending, ObjLongConsumer<ClusterMember> requestSender) {
 		this.runtime = runtime;
 		this.host = host;
 		this.members = members;
+		this.localWorkPending = localWorkPending;
 		this.requestSender = requestSender;
 	}
 
-	/** Starts to catch up; joins an attempt in progress, whose timeout applies. */
+	void onChannelOpened() {
+		this.openedAlone = this.members.isEmpty();
+	}
+
+	/**
+	 * Called for each change that is sent or received. Changes do not add up to the
+	 * state, unless this member has started it or no other member has it.
+	 */
+	void onChange(boolean local) {
+		this.hasState |= !this.running && (this.callerTimedOut || (local && this.openedAlone));
+	}
+
+	/** Called when the difference of any exchange has been merged. */
+	void onExchangeMerged() {
+		this.hasState |= !this.running;
+	}
+
+	/** Returns whether this member has failed to fetch the state, and still lacks it. */
+	boolean hasFailed() {
+		return this.callerTimedOut && !this.hasState;
+	}
+
+	/**
+	 * Starts to catch up. If other callers are already waiting, their timeout applies.
+	 */
 	void start(long timeoutNanos, LoopCalls.Result<Boolean> result) {
 		this.pendingResults.add(result);
-		start(timeoutNanos);
+		if (this.running && this.pendingResults.size() == 1) {
+			pollUntilFinished(++this.generation, this.runtime.nanoTime(), timeoutNanos);
+		}
+		else {
+			start(timeoutNanos);
+		}
 	}
 
 	/**
@@ -103,6 +148,10 @@ final class CatchUp {
 	 */
 	void onPageReceived() {
 		start(REMAINING_PAGES_TIMEOUT_NANOS);
+		restartTransferTimeout();
+	}
+
+	private void restartTransferTimeout() {
 		this.transferDeadlineNanos = this.runtime.nanoTime() + TRANSFER_TIMEOUT_NANOS;
 		this.nextRequestAtNanos = this.transferDeadlineNanos;
 	}
@@ -151,12 +200,10 @@ final class CatchUp {
 
 	/** Starts a transfer and returns {@code true}, unless one is already in progress. */
 	boolean tryBeginTransfer() {
-		long now = this.runtime.nanoTime();
-		if (now - this.transferDeadlineNanos < 0) {
+		if (isTransferring()) {
 			return false;
 		}
-		this.transferDeadlineNanos = now + TRANSFER_TIMEOUT_NANOS;
-		this.nextRequestAtNanos = this.transferDeadlineNanos;
+		restartTransferTimeout();
 		return true;
 	}
 
@@ -164,6 +211,16 @@ final class CatchUp {
 		if (ownsExchange(exchange, member) && this.membersWithoutState.add(member)) {
 			this.lastRefusalAtNanos = this.runtime.nanoTime();
 			this.nextRequestAtNanos = this.transferDeadlineNanos;
+		}
+	}
+
+	/**
+	 * Asks the members that have declined again if one that has not declined is gone.
+	 * They may have fetched the state from it since.
+	 */
+	void onMemberGone(String member) {
+		if (this.membersByExchange.containsValue(member) && !this.membersWithoutState.contains(member)) {
+			this.membersWithoutState.clear();
 		}
 	}
 
@@ -179,8 +236,11 @@ final class CatchUp {
 
 	/** Ends the attempt in progress, if any. */
 	void complete(boolean merged) {
+		// A caller that learns that no member has the state provides it itself.
+		this.hasState |= merged || !this.pendingResults.isEmpty();
 		this.membersWithoutState.clear();
-		endAttempt().forEach((result) -> result.complete(merged));
+		endAttempt();
+		takePendingResults().forEach((result) -> result.complete(merged));
 	}
 
 	private void pollUntilFinished(int polled, long since, long timeoutNanos) {
@@ -190,9 +250,14 @@ final class CatchUp {
 		this.runtime.schedule(POLL_NANOS, () -> pollUntilFinished(polled, since, timeoutNanos));
 		long now = this.runtime.nanoTime();
 		boolean waitsForJoin = this.host.isJoining() && now - since < timeoutNanos / 2;
-		if (now - since >= timeoutNanos) {
-			endAttempt().forEach((result) -> result
-				.fail(new TimeoutException("No member has sent the state of the channel in time")));
+		// A slow state must not look like a silent peer. Each further transfer would
+		// queue
+		// another snapshot behind the work that is pending.
+		if (this.localWorkPending.getAsBoolean()) {
+			restartTransferTimeout();
+		}
+		if (now - since >= timeoutNanos && !(hasFailed() && this.pendingResults.isEmpty())) {
+			onTimeout();
 		}
 		// Give up when every member has declined or does not support channels. The latter
 		// are never asked, so waiting for them would always time out. They still get half
@@ -210,6 +275,15 @@ final class CatchUp {
 		else if (now - this.nextRequestAtNanos >= 0 && (!waitsForJoin || this.host.hasJoined())) {
 			requestFromNextPeer(now);
 		}
+	}
+
+	private void onTimeout() {
+		this.callerTimedOut |= !this.pendingResults.isEmpty();
+		if (!hasFailed()) {
+			endAttempt();
+		}
+		takePendingResults().forEach(
+				(result) -> result.fail(new TimeoutException("No member has sent the state of the channel in time")));
 	}
 
 	/** Asks the members in turn, beginning with a random one of the older half. */
@@ -230,14 +304,17 @@ final class CatchUp {
 		this.nextRequestAtNanos = now + BACKOFF_STEP_NANOS * Math.min(this.requestCount, MAX_BACKOFF_STEPS);
 	}
 
-	private List<LoopCalls.Result<Boolean>> endAttempt() {
-		List<LoopCalls.Result<Boolean>> ended = List.copyOf(this.pendingResults);
+	private void endAttempt() {
 		this.running = false;
 		this.generation++;
-		this.pendingResults.clear();
 		this.membersByExchange.clear();
 		this.requestCount = 0;
-		return ended;
+	}
+
+	private List<LoopCalls.Result<Boolean>> takePendingResults() {
+		List<LoopCalls.Result<Boolean>> taken = List.copyOf(this.pendingResults);
+		this.pendingResults.clear();
+		return taken;
 	}
 
 }

@@ -108,6 +108,7 @@ final class Channel implements StateChannel, Topic.Listener {
 		if (open == null || this.closed) {
 			return;
 		}
+		this.exchange.onLocalChange();
 		boolean fits = message.length <= Topic.MAX_MESSAGE_BYTES;
 		if (fits && open.send(message, null)) {
 			this.metrics.add(Counter.BYTES_SENT, (long) message.length * this.members.size());
@@ -226,6 +227,7 @@ final class Channel implements StateChannel, Topic.Listener {
 		}
 		else if (!this.exchange.refuseIfOversized(message.length - 1)) {
 			this.metrics.increment(Counter.CHANGES_RECEIVED);
+			this.exchange.catchUp().onChange(false);
 			// A change can arrive before gossip has delivered its sender's channels tag.
 			// The state may reject a change from a member that it does not know yet, so
 			// exchange states with the sender once it appears.
@@ -271,6 +273,9 @@ final class Channel implements StateChannel, Topic.Listener {
 	void onMemberChanged(ClusterMember member, boolean known) {
 		if (member.name().equals(this.localName)) {
 			this.localMember = member;
+		}
+		else if (!this.members.containsKey(member.name())) {
+			this.exchange.catchUp().onMemberGone(member.name());
 		}
 		this.exchange.reconsiderPeer(member.name());
 		this.stateCalls.onMemberChanged(member, known);

@@ -111,6 +111,8 @@ final class ChannelExchange {
 
 	private int retries;
 
+	private long localChangeCount;
+
 	ChannelExchange(String localName, NodeRuntime runtime, Channel channel, StateCalls stateCalls, ExtensionHost host,
 			Map<String, ClusterMember> members) {
 		this.stateCalls = stateCalls;
@@ -121,7 +123,7 @@ final class ChannelExchange {
 		this.members = members;
 		this.initiatedExchanges = new OpenExchanges(runtime, channel.metrics());
 		this.answeredExchanges = new OpenExchanges(runtime, channel.metrics());
-		this.catchUp = new CatchUp(runtime, host, members,
+		this.catchUp = new CatchUp(runtime, host, members, stateCalls::isDifferencePending,
 				(peer, exchange) -> send(peer, new Request(channel.name(), localName, exchange)));
 	}
 
@@ -129,7 +131,13 @@ final class ChannelExchange {
 		return this.catchUp;
 	}
 
+	void onLocalChange() {
+		this.localChangeCount++;
+		this.catchUp.onChange(true);
+	}
+
 	void start() {
+		this.catchUp.onChannelOpened();
 		long interval = this.channel.config().exchangeInterval().toNanos();
 		if (interval > 0) {
 			this.runtime.schedule(this.runtime.random().nextLong(interval), this::runPeriodicExchange);
@@ -254,7 +262,9 @@ final class ChannelExchange {
 		this.initiatedExchanges.removeExpired();
 		this.answeredExchanges.removeExpired();
 		this.retries = 0;
-		beginExchange();
+		if (!this.catchUp.isTransferring()) {
+			beginExchange();
+		}
 	}
 
 	private void beginExchange() {
@@ -320,21 +330,22 @@ final class ChannelExchange {
 	 * Answers a catch-up request. If this member is catching up too, it ignores a younger
 	 * member, which keeps asking, and declines an older one, which moves on. If it
 	 * ignored both, members that start together would wait for each other until the
-	 * timeout.
+	 * timeout. A member that has failed to catch up has nothing to pass on.
 	 */
 	private void onRequest(Request request) {
 		ClusterMember peer = this.members.get(request.sender());
 		if (peer == null || !supportsChannels(peer)) {
 			return;
 		}
-		if (!this.catchUp.isRunning()) {
-			if (this.answeredExchanges.tryAdd(request.exchange(), peer.name(), true)) {
-				computeDigest((digest, hash) -> send(peer,
-						new Digest(this.channel.name(), this.localName, request.exchange(), digest)));
-			}
-		}
-		else if (this.channel.isLocalMemberYoungerThan(peer)) {
+		if (this.catchUp.isRunning() ? this.channel.isLocalMemberYoungerThan(peer) : this.catchUp.hasFailed()) {
 			send(peer, new Unavailable(this.channel.name(), this.localName, request.exchange()));
+		}
+		else if (!this.catchUp.isRunning() && this.answeredExchanges.tryAdd(request.exchange(), peer.name(), true)) {
+			// Compute no hash, which can take a snapshot for each repeated request.
+			this.stateCalls.call(0, (replica) -> {
+				Digest reply = new Digest(this.channel.name(), this.localName, request.exchange(), replica.digest());
+				this.channel.runOnEventLoop(() -> send(peer, reply));
+			}, this::exchangeSoon);
 		}
 	}
 
@@ -397,26 +408,31 @@ final class ChannelExchange {
 			}
 		};
 		if (size > 0) {
-			mergeDifference(remote.difference(), remoteDigest.length, then);
+			mergeDifference(remote.difference(), remoteDigest.length,
+					waiting.forCatchUp() || this.catchUp.ownsExchange(exchange, sender), then);
 		}
 		else {
 			then.run();
 		}
 	}
 
-	private void mergeDifference(byte[] difference, int retainedBytes, Runnable then) {
+	private void mergeDifference(byte[] difference, int retainedBytes, boolean forCatchUp, Runnable then) {
 		boolean page = difference.length >= ReplicatedState.PAGE_BYTES;
 		if (page) {
 			this.catchUp.onPageReceived();
 		}
-		this.stateCalls.merge(difference, retainedBytes, (changed) -> {
+		long localChangesBefore = this.localChangeCount;
+		this.stateCalls.merge(difference, retainedBytes, forCatchUp, (changed) -> {
 			then.run();
 			if (page) {
 				// A state without a digest has no next page. Another request would fetch
 				// the whole state again.
 				this.catchUp.onPageMerged(changed && this.stateCalls.hasDigest());
 			}
-			if (changed) {
+			this.catchUp.onExchangeMerged();
+			// A write by another thread makes any merge look like a change. Under steady
+			// writes, each follow-up would then cause more of them.
+			if (changed && (this.channel.config().onEventLoop() || this.localChangeCount == localChangesBefore)) {
 				scheduleFollowUps();
 			}
 		}, this::exchangeSoon);

@@ -65,6 +65,10 @@ final class ChannelMemory {
 			return fits;
 		}
 
+		boolean isHeld() {
+			return this.reservedBytes.get() > 0;
+		}
+
 		/** Returns the memory. Idempotent. */
 		void release() {
 			resize(0);

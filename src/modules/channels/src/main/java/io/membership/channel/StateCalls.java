@@ -71,6 +71,9 @@ final class StateCalls {
 
 	private final @Nullable Mailbox<Call> mailbox;
 
+	/** The reservation of the latest call that computes or merges a difference. */
+	private Reservation latestDifference;
+
 	private volatile boolean hasDigest;
 
 	private volatile int largestDifferenceBytes;
@@ -83,6 +86,7 @@ final class StateCalls {
 		this.state = state;
 		this.metrics = metrics;
 		this.memory = memory;
+		this.latestDifference = memory.new Reservation();
 		this.mailbox = config.onEventLoop() ? null
 				: new Mailbox<>("of channel " + config.name(), this::runCall, runtime.blockingExecutor(),
 						new Mailbox.Limits(MAX_PENDING_CALLS, Long.MAX_VALUE), new CallOverflowPolicy(),
@@ -92,6 +96,11 @@ final class StateCalls {
 	/** Returns whether the state had a digest after it last merged a difference. */
 	boolean hasDigest() {
 		return this.hasDigest;
+	}
+
+	/** Returns whether another thread has yet to compute or merge a difference. */
+	boolean isDifferencePending() {
+		return this.mailbox != null && this.latestDifference.isHeld();
 	}
 
 	/**
@@ -126,6 +135,7 @@ final class StateCalls {
 	 */
 	void computeDifference(byte[] remoteDigest, BiConsumer<byte[], byte[]> then, Runnable dropped) {
 		Reservation reservation = this.memory.new Reservation();
+		this.latestDifference = reservation;
 		runOrSubmit(new Call(null, reservation, (replica) -> {
 			if (this.mailbox != null && !reservation.tryGrow(this.largestDifferenceBytes)) {
 				this.eventLoop.execute(() -> dropForLackOfMemory(reservation, dropped));
@@ -153,26 +163,31 @@ final class StateCalls {
 	/**
 	 * Merges a difference, one {@linkplain ReplicatedState#split part} in each task.
 	 * @param retainedBytes the memory that {@code then} holds until it runs
+	 * @param forCatchUp whether a member waits for the exchange. Then a state without a
+	 * digest counts as unchanged, rather than taking two snapshots on another thread
 	 * @param then receives, on the event loop, whether the state has changed
 	 * @param dropped runs instead if too much is waiting
 	 */
-	void merge(byte[] difference, int retainedBytes, Consumer<Boolean> then, Runnable dropped) {
+	void merge(byte[] difference, int retainedBytes, boolean forCatchUp, Consumer<Boolean> then, Runnable dropped) {
 		Reservation reservation = this.memory.new Reservation();
+		this.latestDifference = reservation;
 		submitIfRoom(new Call(null, reservation, (replica) -> {
 			Deque<byte[]> parts = new ArrayDeque<>(replica.split(difference));
 			reservation
 				.resize(CALL_OVERHEAD_BYTES + retainedBytes + parts.stream().mapToLong((part) -> part.length).sum());
-			mergeNextPart(replica, parts, hashState(replica, replica.digest()), reservation, then, dropped);
+			byte[] digest = replica.digest();
+			boolean compare = digest.length > 0 || !forCatchUp || this.mailbox == null;
+			mergeNextPart(replica, parts, compare ? hashState(replica, digest) : null, reservation, then, dropped);
 		}, dropped), difference.length + retainedBytes);
 	}
 
-	private void mergeNextPart(ReplicatedState replica, Deque<byte[]> parts, byte[] before, Reservation reservation,
-			Consumer<Boolean> then, Runnable dropped) {
+	private void mergeNextPart(ReplicatedState replica, Deque<byte[]> parts, byte @Nullable [] before,
+			Reservation reservation, Consumer<Boolean> then, Runnable dropped) {
 		replica.merge(parts.remove());
 		if (parts.isEmpty()) {
 			byte[] digest = replica.digest();
 			this.hasDigest = digest.length > 0;
-			boolean changed = !Arrays.equals(before, hashState(replica, digest));
+			boolean changed = (before != null) ? !Arrays.equals(before, hashState(replica, digest)) : this.hasDigest;
 			this.eventLoop.execute(() -> {
 				// Release first, because the callback needs the room for its next call.
 				reservation.release();

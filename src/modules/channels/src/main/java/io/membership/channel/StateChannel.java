@@ -39,7 +39,8 @@ public interface StateChannel extends AutoCloseable {
 	 * Sends a change to the other members. This member must already have applied it to
 	 * its own copy. A change that exceeds about 1 MiB or finds the send queue full is
 	 * <em>deferred</em>: the other members are asked to exchange states with this one
-	 * instead, which takes longer, and is logged and counted.
+	 * instead, which takes longer, and is logged and counted. It is lost if this member
+	 * stops before they have fetched it.
 	 * @param change the change, in the form that {@link ReplicatedState#merge} accepts
 	 * @throws IllegalArgumentException if it exceeds
 	 * {@link StateChannelConfig#maxStateBytes()}
@@ -59,12 +60,15 @@ public interface StateChannel extends AutoCloseable {
 	 * Fetches the state from another member immediately, for a member that has just
 	 * started. If the first attempt to join through the seeds is still in progress, waits
 	 * for it, but for no more than half of the timeout.
-	 * @param timeout the longest time to try; a fetch that is already in progress keeps
-	 * its own timeout
+	 * <p>
+	 * If the first call times out, the member keeps trying in the background, and no
+	 * other member catches up from it while it lacks the state.
+	 * @param timeout the longest time to wait; if another call is already waiting, its
+	 * timeout applies
 	 * @return completes off the event loop with {@code true} when the state of another
-	 * member has been merged, or with {@code false} if no known member has the state;
-	 * fails with a {@link java.util.concurrent.TimeoutException} if none has sent it in
-	 * time
+	 * member has been merged, or with {@code false} if no known member has the state,
+	 * which includes a member that has not joined yet; fails with a
+	 * {@link java.util.concurrent.TimeoutException} if none has sent it in time
 	 */
 	CompletableFuture<Boolean> catchUp(Duration timeout);
 
