@@ -250,8 +250,7 @@ class GossipTests {
 		MemberlistConfig config = MemberlistConfig.lan("a")
 			.withGossip((gossip) -> gossip.withUserBroadcastShare(userShare));
 		BroadcastQueues queues = new BroadcastQueues(config, () -> 1000, () -> 100_000,
-				new MemberlistMetrics(0, new MailboxMetrics()), Runnable::run,
-				new MemoryBudget(1L << 30).share(MemoryBudget.Use.BROADCASTS), () -> 0);
+				new MemberlistMetrics(0, new MailboxMetrics()), Runnable::run, new MemoryBudget(1L << 30), () -> 0);
 		for (int i = 0; i < 5000; i++) {
 			queues.membershipUpdates()
 				.gossip(MessageCodec

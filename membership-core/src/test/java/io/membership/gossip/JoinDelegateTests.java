@@ -2,6 +2,7 @@ package io.membership.gossip;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,8 +20,11 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.config.DefaultGossipHooks;
 import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
@@ -67,6 +71,43 @@ class JoinDelegateTests {
 		assertThat(overdueWarnings()).isEmpty();
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(overdueWarnings()).hasSize(1);
+	}
+
+	/** A member that restarts at its old address can be found by an ordinary exchange. */
+	@Test
+	void startupWaitsForAStateThatArrivedWithoutAJoin() throws IOException {
+		CountDownLatch merging = new CountDownLatch(1);
+		InternalMemberlist restarted = InternalMemberlist.of(real("restarted", delegate(() -> "", (state) -> {
+			merging.countDown();
+			block();
+		})));
+		try (Socket socket = new Socket()) {
+			socket.connect(restarted.localMember().address());
+			socket.getOutputStream()
+				.write(MessageCodec.encodeStream(new Message.PushPull(false, List.of(), new byte[1])));
+			awaitLatch(merging, "the merge");
+		}
+		CompletableFuture<?> startup = restarted.whenPendingJoinsHandled();
+		letTimersRun(restarted, Duration.ofMillis(100));
+		assertThat(startup).isNotDone();
+		this.release.countDown();
+		result(startup, "the startup");
+	}
+
+	@Test
+	void aJoinWhoseStateFindsTheQueueFullWarns() throws IOException {
+		Memberlist seed = real("seed", storing("x".repeat(700_000)));
+		Memberlist joiner = started(
+				Memberlist.create(patient("joiner").withLimits((limits) -> limits.withMemory(5_000_000)),
+						delegate(() -> "", (state) -> block())));
+		for (int i = 0; i < 3; i++) {
+			long before = InternalMemberlist.of(joiner).metrics().count(Counter.PUSH_PULLS);
+			join(joiner, seed);
+			eventually(() -> assertThat(InternalMemberlist.of(joiner).metrics().count(Counter.PUSH_PULLS))
+				.isGreaterThan(before));
+		}
+		eventually(() -> assertThat(this.log.messages())
+			.anyMatch((line) -> line.contains("The state of a join was dropped")));
 	}
 
 	@Test

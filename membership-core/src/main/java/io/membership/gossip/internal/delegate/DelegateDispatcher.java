@@ -23,6 +23,7 @@ import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.runtime.RunningListeners;
 import io.membership.internal.runtime.Subscribers;
 import io.membership.internal.wire.Message;
@@ -63,7 +64,9 @@ public final class DelegateDispatcher {
 
 	private volatile boolean joiningLargeCluster;
 
-	private BooleanSupplier latestJoinMerged = () -> true;
+	private final RateLimit droppedStateWarningLimit = new RateLimit(Duration.ofSeconds(30));
+
+	private BooleanSupplier latestMergeReturned = () -> true;
 
 	public DelegateDispatcher(NodeContext context, Delegates delegates, Subscribers<Notice> subscribers,
 			RunningListeners delegateCalls, boolean hasProtocolLayer, Consumer<Member> extensionMemberListener) {
@@ -153,28 +156,43 @@ public final class DelegateDispatcher {
 
 	/**
 	 * Delivers the state of another member's application.
-	 * @return a condition that holds when nothing of a join's state is left to wait for
+	 * @return a condition that holds when the delegate has returned, or will not be
+	 * called
 	 */
 	public BooleanSupplier mergeUserState(byte[] state, boolean join) {
 		UserDelegate user = this.delegates.user();
-		if (user != null && state.length > 0) {
-			dispatchCall(() -> user.mergeRemoteState(state, join), state.length);
-			AtomicBoolean merged = new AtomicBoolean();
-			// A full mailbox has logged its drops, and would never run the marker.
-			if (join && mergesState() && this.applicationMailbox.put(new Notice.Call(() -> merged.set(true), 0))) {
-				this.latestJoinMerged = merged::get;
-				return this.latestJoinMerged;
+		if (user == null || state.length == 0) {
+			return () -> true;
+		}
+		AtomicBoolean returned = new AtomicBoolean();
+		Notice call = new Notice.Call(() -> {
+			try {
+				user.mergeRemoteState(state, join);
 			}
+			finally {
+				returned.set(true);
+			}
+		}, state.length);
+		if (this.hasProtocolLayer) {
+			notifyLayer(call);
+		}
+		else if (this.applicationMailbox.put(call)) {
+			this.latestMergeReturned = returned::get;
+			return this.latestMergeReturned;
+		}
+		else if (join && this.droppedStateWarningLimit.tryAcquire(this.context.now())) {
+			logger.warn("The state of a join was dropped because the queue of the delegates is full, "
+					+ "so the application may lack it");
 		}
 		return () -> true;
 	}
 
 	/**
-	 * Returns a condition that holds when the application has merged the states of all
-	 * joins so far, including those of other members.
+	 * Returns a condition that holds when the application has merged all states that have
+	 * arrived so far.
 	 */
-	public BooleanSupplier trackPendingJoinMerges() {
-		return this.latestJoinMerged;
+	public BooleanSupplier trackPendingMerges() {
+		return this.latestMergeReturned;
 	}
 
 	/** Returns whether the application receives the states of other members. */

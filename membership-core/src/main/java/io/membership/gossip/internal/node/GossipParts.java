@@ -191,7 +191,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 		PacketCodec packetCodec = new PacketCodec(settings);
 		StreamCodec frames = new StreamCodec(settings);
 		this.queues = new BroadcastQueues(config, this.table::clusterSize, () -> 2 * config.members().max(), metrics,
-				this::dispatchCallback, memory.share(MemoryBudget.Use.BROADCASTS), this.context::now);
+				this::dispatchCallback, memory, this.context::now);
 		this.sender = new PacketSender(transport, packetCodec, this.queues, view, metrics,
 				config.gossip().udpBufferSize());
 		this.streams = new Streams(transport, frames, metrics);

@@ -46,8 +46,9 @@ public final class BroadcastQueues {
 	private final DefaultTransmitLimitedQueue membershipQueue;
 
 	/**
-	 * Holds the broadcasts of {@link Memberlist#broadcast}. They do not come from peers,
-	 * so only their number is limited.
+	 * Holds the broadcasts of {@link Memberlist#broadcast}. It may take a quarter of the
+	 * budget, outside the share of the other queues, so that its default capacity binds
+	 * first even with a heap of 128 MB.
 	 */
 	private final DefaultTransmitLimitedQueue userQueue;
 
@@ -96,20 +97,20 @@ public final class BroadcastQueues {
 	 * @param maxMembership returns the capacity of the membership queue
 	 * @param metrics receives the queue depths
 	 * @param callbacks runs the callbacks of {@link Memberlist#broadcast}
-	 * @param memory the memory for all queues except the application's
+	 * @param budget the memory of the member
 	 * @param nanoClock monotonic time in nanoseconds
 	 */
 	public BroadcastQueues(MemberlistConfig config, IntSupplier clusterSize, IntSupplier maxMembership,
-			MemberlistMetrics metrics, Executor callbacks, MemoryBudget.Share memory, LongSupplier nanoClock) {
-		this.memory = memory;
+			MemberlistMetrics metrics, Executor callbacks, MemoryBudget budget, LongSupplier nanoClock) {
+		this.memory = budget.share(MemoryBudget.Use.BROADCASTS);
 		this.nanoClock = nanoClock;
 		this.retransmitMultiplier = config.gossip().retransmitMultiplier();
 		this.membershipQueue = new DefaultTransmitLimitedQueue(clusterSize, this.retransmitMultiplier, maxMembership,
-				memory.limit() / 2, Runnable::run);
+				this.memory.limit() / 2, Runnable::run);
 		this.clusterSize = clusterSize;
 		this.config = config;
 		this.userQueue = new DefaultTransmitLimitedQueue(clusterSize, this.retransmitMultiplier,
-				config.gossip()::maxBroadcasts, Long.MAX_VALUE, callbacks);
+				config.gossip()::maxBroadcasts, budget.limit() / 4, callbacks);
 		this.nonMembershipQueues.add(this.userQueue);
 		this.directUpdateCopies = newOldestFirstQueue(() -> 1, 1);
 		this.directMessageCopies = newOldestFirstQueue(() -> 1, 1);

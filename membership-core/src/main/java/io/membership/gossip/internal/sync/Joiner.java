@@ -126,12 +126,12 @@ public final class Joiner {
 
 	/**
 	 * Waits until the delegates have handled this member's joins so far, and the states
-	 * that have already arrived from other joining members, which may be the only source.
-	 * Later joins do not prolong the wait.
+	 * that have already arrived in other exchanges, which may be the only source. Later
+	 * exchanges do not prolong the wait.
 	 */
 	public void awaitPendingJoins(Runnable then) {
 		List<JoinRun> runs = List.copyOf(this.recentRuns);
-		BooleanSupplier merged = this.delegates.trackPendingJoinMerges();
+		BooleanSupplier merged = this.delegates.trackPendingMerges();
 		awaitHandled(() -> merged.getAsBoolean() && runs.stream().allMatch(JoinRun::isHandled), this.context.now(),
 				then);
 	}

@@ -90,17 +90,18 @@ public final class LocalState {
 		if (!this.hasProtocolLayer) {
 			// The timer is never canceled. It captures only the ID of the request, so
 			// that it does not keep a finished exchange in memory.
+			boolean refusable = refusal != null;
 			long timeout = Math.max(this.context.config().pushPull().userStateTimeout().toNanos(),
 					join ? this.context.config().transport().tcpTimeout().toNanos() : 0);
-			this.context.pauseDetector().schedule(timeout, () -> onTimeout(token, join));
+			this.context.pauseDetector().schedule(timeout, () -> onTimeout(token, refusable));
 		}
 		requestUserState(this.userDelegate, join);
 	}
 
-	private void onTimeout(long token, boolean join) {
+	private void onTimeout(long token, boolean refusable) {
 		if (completeRequests((request) -> request.id() == token, null)
 				&& this.warningLimit.tryAcquire(this.context.now())) {
-			logger.warn("UserDelegate.localState is too slow, so {}", join
+			logger.warn("UserDelegate.localState is too slow, so {}", refusable
 					? "other members cannot join this one. Make it faster, or raise membership.transport.tcp-timeout on all members"
 					: "its previous state is sent. Make it faster, or raise PushPullConfig.userStateTimeout");
 		}

@@ -18,6 +18,7 @@ import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -84,10 +85,25 @@ class BroadcastQueuesTests {
 	}
 
 	@Test
+	void largeBroadcastsAreLimitedToAQuarterOfTheMemoryBudget() {
+		SimulatedMember a = this.cluster.startMemberlist("a",
+				(config) -> config.withGossip((gossip) -> gossip.withUdpBufferSize(60_000))
+					.withLimits((limits) -> limits.withMemory(8_000_000)));
+		try (RecordedLog log = new RecordedLog(BroadcastQueues.class.getName())) {
+			for (int i = 0; i < 50; i++) {
+				a.memberlist().broadcast(Broadcast.unique(new byte[49_000]));
+			}
+			this.cluster.advance(Duration.ofMillis(1));
+			assertThat(InternalMemberlist.of(a.memberlist()).metrics().count(Counter.BROADCASTS_DROPPED)).isEqualTo(10);
+			assertThat(log.messages()).singleElement().asString().endsWith("raise membership.limits.memory");
+		}
+	}
+
+	@Test
 	void directCopiesThatOutlastTheirGossipCountTowardTheirOwnQueue() {
 		MemberlistMetrics metrics = new MemberlistMetrics(0, new MailboxMetrics());
 		BroadcastQueues queues = new BroadcastQueues(MemberlistConfig.lan("a"), () -> 3, () -> 100, metrics,
-				Runnable::run, new MemoryBudget(1 << 24).share(MemoryBudget.Use.BROADCASTS), () -> 0);
+				Runnable::run, new MemoryBudget(1 << 24), () -> 0);
 		BroadcastQueue events = queues.newMessageQueue(QueueKind.EVENT, true);
 		BroadcastQueue queries = queues.newMessageQueue(QueueKind.QUERY, false);
 		List.of(events, queries, queries).forEach((queue) -> queue.gossipAndSendDirect(new byte[10], null, null));

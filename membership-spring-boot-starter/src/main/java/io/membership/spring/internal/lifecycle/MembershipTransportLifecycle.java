@@ -28,9 +28,6 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 
 	private static final Duration MERGE_TIMEOUT = Duration.ofMinutes(1);
 
-	/** Not reached, because the member ends this wait after a minute, with a warning. */
-	private static final Duration DELEGATE_TIMEOUT = Duration.ofMinutes(2);
-
 	/** Limits the wait, because the phase must end in any case. */
 	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
@@ -111,8 +108,11 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 			// arrived, so only a lack of CPU time can prolong this wait.
 			JoinWait.await(() -> !this.node.memberlist().isJoiningLargeCluster(), MERGE_TIMEOUT);
 			if (!Duration.ZERO.equals(this.joinTimeout)) {
-				JoinWait.await(this.node.memberlist().whenPendingJoinsHandled()::isDone, DELEGATE_TIMEOUT);
+				this.node.memberlist().whenPendingJoinsHandled().get();
 			}
+		}
+		catch (ExecutionException ex) {
+			logger.debug("The member stopped before its delegates had handled the join", ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
