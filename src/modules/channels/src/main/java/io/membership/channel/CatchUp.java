@@ -1,8 +1,8 @@
 package io.membership.channel;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +15,9 @@ import io.membership.ClusterMember;
 import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.LruMap;
 import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.RateLimit;
 
 /**
  * Fetches the state of a channel from another member as early as possible, for
@@ -40,6 +42,8 @@ final class CatchUp {
 	private static final long BACKOFF_STEP_NANOS = 30_000_000L;
 
 	private static final int MAX_BACKOFF_STEPS = 10;
+
+	private static final int MAX_REMEMBERED_REQUESTS = 1024;
 
 	private static final long REMAINING_PAGES_TIMEOUT_NANOS = 10_000_000_000L;
 
@@ -72,7 +76,12 @@ final class CatchUp {
 	private final List<LoopCalls.Result<Boolean>> pendingResults = new ArrayList<>();
 
 	/** The members that were asked, by the number of the exchange. */
-	private final Map<Long, String> membersByExchange = new HashMap<>();
+	private final Map<Long, String> membersByExchange = new LruMap<>(MAX_REMEMBERED_REQUESTS);
+
+	/**
+	 * A transfer that keeps failing, for example for its size, is costly for the peer.
+	 */
+	private final RateLimit backgroundTransferLimit = new RateLimit(Duration.ofSeconds(30));
 
 	private final Set<String> membersWithoutState = new HashSet<>();
 
@@ -189,6 +198,15 @@ final class CatchUp {
 		return this.running;
 	}
 
+	/** Returns whether this member is fetching a state that it has never had. */
+	boolean isAwaitingFirstState() {
+		return this.running && !this.hasState;
+	}
+
+	private boolean isInBackground() {
+		return hasFailed() && this.pendingResults.isEmpty();
+	}
+
 	boolean isTransferring() {
 		return isRunning() && this.runtime.nanoTime() - this.transferDeadlineNanos < 0;
 	}
@@ -198,9 +216,10 @@ final class CatchUp {
 		return member.equals(this.membersByExchange.get(exchange));
 	}
 
-	/** Starts a transfer and returns {@code true}, unless one is already in progress. */
+	/** Starts a transfer and returns {@code true}, unless it is too early for one. */
 	boolean tryBeginTransfer() {
-		if (isTransferring()) {
+		if (isTransferring()
+				|| (isInBackground() && !this.backgroundTransferLimit.tryAcquire(this.runtime.nanoTime()))) {
 			return false;
 		}
 		restartTransferTimeout();
@@ -230,6 +249,7 @@ final class CatchUp {
 			complete(true);
 			return;
 		}
+		this.backgroundTransferLimit.reset();
 		this.transferDeadlineNanos = this.runtime.nanoTime();
 		this.nextRequestAtNanos = this.transferDeadlineNanos;
 	}
@@ -250,13 +270,12 @@ final class CatchUp {
 		this.runtime.schedule(POLL_NANOS, () -> pollUntilFinished(polled, since, timeoutNanos));
 		long now = this.runtime.nanoTime();
 		boolean waitsForJoin = this.host.isJoining() && now - since < timeoutNanos / 2;
-		// A slow state must not look like a silent peer. Each further transfer would
-		// queue
-		// another snapshot behind the work that is pending.
+		// A slow local state must not look like a silent peer, or each further transfer
+		// would add a snapshot to the work that is pending.
 		if (this.localWorkPending.getAsBoolean()) {
 			restartTransferTimeout();
 		}
-		if (now - since >= timeoutNanos && !(hasFailed() && this.pendingResults.isEmpty())) {
+		if (now - since >= timeoutNanos && !isInBackground()) {
 			onTimeout();
 		}
 		// Give up when every member has declined or does not support channels. The latter

@@ -139,17 +139,25 @@ final class Channel implements StateChannel, Topic.Listener {
 	}
 
 	/**
-	 * Schedules a state exchange in case changes are still unacknowledged after the
-	 * timeout. An exchange uses TCP, so it works even if packets are blocked.
+	 * Schedules a state exchange in case the acknowledgments stall. An exchange uses TCP,
+	 * so it works even if packets are blocked. An unacknowledged change alone means
+	 * nothing, because steady writes always have one in transit.
 	 */
 	private void scheduleAckTimeout(Topic open) {
 		if (this.awaitingAck) {
 			return;
 		}
 		this.awaitingAck = true;
+		long before = open.acknowledgedPosition();
 		this.runtime.schedule(ACK_TIMEOUT_NANOS, () -> {
 			this.awaitingAck = false;
-			if (!open.isAcknowledged()) {
+			if (open.isAcknowledged()) {
+				return;
+			}
+			if (open.acknowledgedPosition() > before) {
+				scheduleAckTimeout(open);
+			}
+			else {
 				this.exchange.exchangeSoon();
 			}
 		});

@@ -327,20 +327,21 @@ final class ChannelExchange {
 	}
 
 	/**
-	 * Answers a catch-up request. If this member is catching up too, it ignores a younger
-	 * member, which keeps asking, and declines an older one, which moves on. If it
-	 * ignored both, members that start together would wait for each other until the
-	 * timeout. A member that has failed to catch up has nothing to pass on.
+	 * Answers a catch-up request. If this member waits for its first state too, it
+	 * ignores a younger member, which keeps asking, and declines an older one, which
+	 * moves on. If it ignored both, members that start together would wait for each other
+	 * until the timeout. A member that has failed to catch up has nothing to pass on.
 	 */
 	private void onRequest(Request request) {
 		ClusterMember peer = this.members.get(request.sender());
 		if (peer == null || !supportsChannels(peer)) {
 			return;
 		}
-		if (this.catchUp.isRunning() ? this.channel.isLocalMemberYoungerThan(peer) : this.catchUp.hasFailed()) {
+		boolean waiting = this.catchUp.isAwaitingFirstState();
+		if (waiting ? this.channel.isLocalMemberYoungerThan(peer) : this.catchUp.hasFailed()) {
 			send(peer, new Unavailable(this.channel.name(), this.localName, request.exchange()));
 		}
-		else if (!this.catchUp.isRunning() && this.answeredExchanges.tryAdd(request.exchange(), peer.name(), true)) {
+		else if (!waiting && this.answeredExchanges.tryAdd(request.exchange(), peer.name(), true)) {
 			// Compute no hash, which can take a snapshot for each repeated request.
 			this.stateCalls.call(0, (replica) -> {
 				Digest reply = new Digest(this.channel.name(), this.localName, request.exchange(), replica.digest());
@@ -353,9 +354,10 @@ final class ChannelExchange {
 		reconsiderPeer(summary.sender());
 		deferExchangeIfAbsent(summary.sender());
 		ClusterMember peer = this.members.get(summary.sender());
-		// Do not answer during a catch-up transfer. The digest does not include the page
-		// in transit yet, so the peer would send the same entries again.
-		if (peer == null || !supportsChannels(peer) || this.catchUp.isTransferring()) {
+		// Do not answer while a catch-up fetches the state. The digest does not include
+		// what is in transit yet, so the peer would send the same entries again.
+		if (peer == null || !supportsChannels(peer) || this.catchUp.isTransferring()
+				|| this.catchUp.isAwaitingFirstState()) {
 			return;
 		}
 		computeDigest((digest, hash) -> {

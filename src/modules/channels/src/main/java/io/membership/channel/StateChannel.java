@@ -62,7 +62,9 @@ public interface StateChannel extends AutoCloseable {
 	 * for it, but for no more than half of the timeout.
 	 * <p>
 	 * If the first call times out, the member keeps trying in the background, and no
-	 * other member catches up from it while it lacks the state.
+	 * other member catches up from it meanwhile. Once all members with the state have
+	 * left or failed, its next change starts a new state, as on one side of a network
+	 * partition.
 	 * @param timeout the longest time to wait; if another call is already waiting, its
 	 * timeout applies
 	 * @return completes off the event loop with {@code true} when the state of another

@@ -74,7 +74,7 @@ class CatchUpTests {
 		Node failed = new Node("failed", holder);
 		timeOut(failed);
 		holder.broken = false;
-		run(5);
+		run(35);
 		holder.member.stop();
 		assertThat(caughtUp("joiner", failed).words).contains("old");
 	}
@@ -106,6 +106,65 @@ class CatchUpTests {
 		((tested == founder) ? other : founder).member.stop();
 		timeOut(tested);
 		assertThat(caughtUp("joiner", tested).words).contains("old");
+	}
+
+	@Test
+	void aMemberThatHasTheStateDoesNotDeclineWhileItCatchesUpAgain() {
+		Node older = new Node("older", null);
+		Channels.of(older.member.cluster()).open(StateChannelConfig.of("other"), older);
+		older.channel.close();
+		Node holder = new Node("holder", older);
+		assertThat(this.world.await(holder.channel.catchUp(LONG))).isFalse();
+		holder.add("old");
+		Node broken = new Node("broken", holder);
+		broken.broken = true;
+		run(10);
+		holder.channel.catchUp(LONG);
+		run(1);
+		older.open();
+		assertThat(this.world.await(older.channel.catchUp(Duration.ofSeconds(20)))).isTrue();
+		assertThat(older.words).contains("old");
+	}
+
+	@Test
+	void aTransferThatKeepsFailingInTheBackgroundIsRepeatedTwiceAMinute() {
+		this.settings = (config) -> config.withExchangeInterval(Duration.ZERO);
+		Node holder = holder();
+		holder.words.add("x".repeat(2000));
+		this.settings = (config) -> new StateChannelConfig(config.name(), Duration.ZERO, 1000, false);
+		timeOut(new Node("small", holder));
+		holder.snapshots = 0;
+		run(120);
+		assertThat(holder.snapshots).isBetween(3, 5);
+	}
+
+	@Test
+	void aMemberThatWaitsForItsStateTakesNoSnapshotForAnotherExchange() {
+		Node holder = holder();
+		Node joiner = new Node("joiner", holder);
+		holder.member.pause(Duration.ofSeconds(3));
+		joiner.channel.catchUp(LONG);
+		run(1);
+		joiner.snapshots = 0;
+		ChannelMessage summary = new ChannelMessage.Summary("words", "holder", 1, new byte[ChannelMessage.HASH_BYTES]);
+		((Channel) joiner.channel).runOnEventLoop(() -> ((Channel) joiner.channel).receive(summary, 0));
+		run(1);
+		assertThat(joiner.snapshots).isZero();
+	}
+
+	@Test
+	void changesThatAreMerelyInTransitCauseNoExchange() {
+		this.settings = (config) -> config.withExchangeInterval(Duration.ZERO);
+		Node holder = holder();
+		List<Node> nodes = List.of(holder, caughtUp("second", holder));
+		run(10);
+		this.world.simulation().network().latency(Duration.ofMillis(20), Duration.ofMillis(20));
+		long before = exchanges(nodes);
+		for (int i = 0; i < 2000; i++) {
+			holder.add("word");
+			this.world.advance(Duration.ofMillis(10));
+		}
+		assertThat(exchanges(nodes)).isEqualTo(before);
 	}
 
 	@Test

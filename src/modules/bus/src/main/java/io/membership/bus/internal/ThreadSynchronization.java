@@ -22,8 +22,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * import quadratic.
  * <p>
  * Runs before all other synchronizations, so that their messages follow those of the
- * transaction, and they read an up-to-date cache. Loaded only if spring-tx is on the
- * class path.
+ * transaction, and their {@code afterCompletion} reads an up-to-date cache. Loaded only
+ * if spring-tx is on the class path.
  */
 final class ThreadSynchronization implements TransactionSynchronization, PriorityOrdered {
 

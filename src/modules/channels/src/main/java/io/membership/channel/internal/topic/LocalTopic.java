@@ -122,6 +122,11 @@ final class LocalTopic implements Topic {
 	}
 
 	@Override
+	public long acknowledgedPosition() {
+		return (this.stream != null) ? this.stream.firstUnacknowledgedSegment() : 0;
+	}
+
+	@Override
 	public void close() {
 		this.listener = null;
 	}

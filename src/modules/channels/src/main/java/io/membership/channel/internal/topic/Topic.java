@@ -46,6 +46,9 @@ public interface Topic {
 	 */
 	boolean isAcknowledged();
 
+	/** Returns a number that grows whenever all receivers have acknowledged more. */
+	long acknowledgedPosition();
+
 	/**
 	 * Stops calling the listener. Queued messages are still sent. The topic can be opened
 	 * again.
