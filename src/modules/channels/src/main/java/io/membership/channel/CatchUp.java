@@ -144,6 +144,7 @@ final class CatchUp {
 	void start(long timeoutNanos, LoopCalls.Result<Boolean> result) {
 		this.pendingResults.add(result);
 		if (this.running && this.pendingResults.size() == 1) {
+			this.nextRequestAtNanos = this.transferDeadlineNanos;
 			pollUntilFinished(++this.generation, this.runtime.nanoTime(), timeoutNanos);
 		}
 		else {
@@ -201,6 +202,15 @@ final class CatchUp {
 	/** Returns whether this member is fetching a state that it has never had. */
 	boolean isAwaitingFirstState() {
 		return this.running && !this.hasState;
+	}
+
+	/**
+	 * Returns whether this member needs a state itself. That includes a repeated call, by
+	 * which the caller says that its copy is outdated. Members with jobs that return from
+	 * a partition together would otherwise catch up from each other, and repeat runs.
+	 */
+	boolean isAwaitingState() {
+		return isAwaitingFirstState() || !this.pendingResults.isEmpty();
 	}
 
 	private boolean isInBackground() {
@@ -320,7 +330,8 @@ final class CatchUp {
 			this.requestSender.accept(peer, exchange);
 		}
 		this.requestCount++;
-		this.nextRequestAtNanos = now + BACKOFF_STEP_NANOS * Math.min(this.requestCount, MAX_BACKOFF_STEPS);
+		this.nextRequestAtNanos = now + (isInBackground() ? TRANSFER_TIMEOUT_NANOS
+				: BACKOFF_STEP_NANOS * Math.min(this.requestCount, MAX_BACKOFF_STEPS));
 	}
 
 	private void endAttempt() {

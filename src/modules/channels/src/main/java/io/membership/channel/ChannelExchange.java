@@ -327,17 +327,17 @@ final class ChannelExchange {
 	}
 
 	/**
-	 * Answers a catch-up request. If this member waits for its first state too, it
-	 * ignores a younger member, which keeps asking, and declines an older one, which
-	 * moves on. If it ignored both, members that start together would wait for each other
-	 * until the timeout. A member that has failed to catch up has nothing to pass on.
+	 * Answers a catch-up request. If this member waits for a state too, it ignores a
+	 * younger member, which keeps asking, and declines an older one, which moves on. If
+	 * it ignored both, members that start together would wait for each other until the
+	 * timeout. A member that has failed to catch up has nothing to pass on.
 	 */
 	private void onRequest(Request request) {
 		ClusterMember peer = this.members.get(request.sender());
 		if (peer == null || !supportsChannels(peer)) {
 			return;
 		}
-		boolean waiting = this.catchUp.isAwaitingFirstState();
+		boolean waiting = this.catchUp.isAwaitingState();
 		if (waiting ? this.channel.isLocalMemberYoungerThan(peer) : this.catchUp.hasFailed()) {
 			send(peer, new Unavailable(this.channel.name(), this.localName, request.exchange()));
 		}

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 import ch.qos.logback.classic.Level;
 import io.membership.channel.ChannelMetrics.Counter;
@@ -109,21 +110,42 @@ class CatchUpTests {
 	}
 
 	@Test
-	void aMemberThatHasTheStateDoesNotDeclineWhileItCatchesUpAgain() {
+	void aMemberThatHasTheStateDoesNotDeclineWhileItFetchesFurtherPages() {
 		Node older = new Node("older", null);
 		Channels.of(older.member.cluster()).open(StateChannelConfig.of("other"), older);
 		older.channel.close();
 		Node holder = new Node("holder", older);
 		assertThat(this.world.await(holder.channel.catchUp(LONG))).isFalse();
 		holder.add("old");
-		Node broken = new Node("broken", holder);
-		broken.broken = true;
+		Node source = caughtUp("source", holder);
 		run(10);
-		holder.channel.catchUp(LONG);
-		run(1);
+		List.of(older, holder, source).forEach((node) -> node.withDigest = true);
+		source.words.add("x".repeat(ReplicatedState.PAGE_BYTES));
+		holder.onMerge = () -> source.member.pause(Duration.ofSeconds(4));
+		holder.channel.exchangeSoon("source");
+		this.world.awaitAsserted(() -> assertThat(holder.words.size()).isEqualTo(2), LONG);
 		older.open();
-		assertThat(this.world.await(older.channel.catchUp(Duration.ofSeconds(20)))).isTrue();
-		assertThat(older.words).contains("old");
+		assertThat(this.world.await(older.channel.catchUp(SHORT))).isTrue();
+	}
+
+	/** Members with jobs that were cut off together would otherwise repeat runs. */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void membersThatAreBothWaitingForTheStateDoNotAnswerEachOther(boolean caughtUpBefore) {
+		Node holder = holder();
+		List<Node> waiting = Stream.of("a", "b").map((name) -> {
+			Node node = caughtUpBefore ? caughtUp(name, holder) : new Node(name, null);
+			node.add("own");
+			return node;
+		}).toList();
+		run(10);
+		waiting.forEach((node) -> this.world.await(node.member.join(holder.member)));
+		holder.member.faults().stickBlocking(Duration.ofSeconds(2));
+		holder.words.add("missed");
+		List<CompletableFuture<Boolean>> complete = waiting.stream()
+			.map((node) -> node.channel.catchUp(LONG).thenApply((merged) -> node.words.contains("missed")))
+			.toList();
+		complete.forEach((result) -> assertThat(this.world.await(result)).isTrue());
 	}
 
 	@Test
