@@ -228,8 +228,11 @@ final class CatchUp {
 
 	/** Starts a transfer and returns {@code true}, unless it is too early for one. */
 	boolean tryBeginTransfer() {
-		if (isTransferring()
-				|| (isInBackground() && !this.backgroundTransferLimit.tryAcquire(this.runtime.nanoTime()))) {
+		if (isTransferring()) {
+			return false;
+		}
+		if (isInBackground() && !this.backgroundTransferLimit.tryAcquire(this.runtime.nanoTime())) {
+			this.nextRequestAtNanos = this.runtime.nanoTime() + TRANSFER_TIMEOUT_NANOS;
 			return false;
 		}
 		restartTransferTimeout();
@@ -330,8 +333,7 @@ final class CatchUp {
 			this.requestSender.accept(peer, exchange);
 		}
 		this.requestCount++;
-		this.nextRequestAtNanos = now + (isInBackground() ? TRANSFER_TIMEOUT_NANOS
-				: BACKOFF_STEP_NANOS * Math.min(this.requestCount, MAX_BACKOFF_STEPS));
+		this.nextRequestAtNanos = now + BACKOFF_STEP_NANOS * Math.min(this.requestCount, MAX_BACKOFF_STEPS);
 	}
 
 	private void endAttempt() {

@@ -61,10 +61,10 @@ public interface StateChannel extends AutoCloseable {
 	 * started. If the first attempt to join through the seeds is still in progress, waits
 	 * for it, but for no more than half of the timeout.
 	 * <p>
-	 * No other member catches up from this one while a call is waiting. If the first call
-	 * times out, that continues while this member keeps trying in the background. Once
-	 * all members with the state have left or failed, its next change starts a new state,
-	 * as on one side of a network partition.
+	 * While a call is waiting, this member counts as lacking the state, and answers no
+	 * other member's catch-up. If the first call times out, that continues while this
+	 * member keeps trying in the background. Once all members with the state have left or
+	 * failed, its next change starts a new state, as on one side of a network partition.
 	 * @param timeout the longest time to wait; if another call is already waiting, its
 	 * timeout applies
 	 * @return completes off the event loop with {@code true} when the state of another

@@ -161,6 +161,19 @@ class CatchUpTests {
 	}
 
 	@Test
+	void membersThatHaveFailedToCatchUpDoNotDelayANewOneWhenTheStateIsGone() {
+		Node holder = holder();
+		holder.broken = true;
+		holder.withDigest = true;
+		for (int i = 0; i < 10; i++) {
+			new Node("failed" + i, holder).channel.catchUp(SHORT);
+		}
+		run(10);
+		holder.channel.close();
+		assertThat(this.world.await(new Node("new", holder).channel.catchUp(Duration.ofSeconds(10)))).isFalse();
+	}
+
+	@Test
 	void aMemberThatWaitsForItsStateTakesNoSnapshotForAnotherExchange() {
 		Node holder = holder();
 		Node joiner = new Node("joiner", holder);
