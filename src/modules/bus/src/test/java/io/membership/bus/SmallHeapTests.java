@@ -77,6 +77,7 @@ class SmallHeapTests {
 
 	private final List<String> advice = new ArrayList<>();
 
+	/** Replaced for each attempt, because a listener can outlast its application. */
 	private AtomicInteger delivered;
 
 	@ParameterizedTest(name = "{0}, {1}: {2} x {3} bytes")
@@ -261,7 +262,8 @@ class SmallHeapTests {
 
 	private void publishEvents(int count, byte[] data) {
 		InternalCluster member = InternalCluster.of(small());
-		Subscription listener = member.subscribeSlowListener("of the test", (event) -> this.delivered.incrementAndGet(),
+		AtomicInteger events = this.delivered;
+		Subscription listener = member.subscribeSlowListener("of the test", (event) -> events.incrementAndGet(),
 				SerfEvent.User.class::isInstance);
 		for (int i = 0; i < count; i++) {
 			result(member.publish("e", data, false), "the event");
