@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.membership.Subscription;
@@ -135,8 +136,12 @@ class SmallHeapTests {
 	private void assertDelivered(Way way, int count, int bytes, CapturedOutput output) {
 		int start = output.length();
 		send(way, count, bytes);
-		eventually(() -> assertThat(this.delivered.get() >= count || !limitWarnings(output, start).isEmpty()).isTrue());
-		assertThat(limitWarnings(output, start)).isEmpty();
+		// A channel can have several exchanges in progress, which share the limit. One of
+		// them is then refused with a warning, and the state arrives all the same.
+		Supplier<List<String>> unexpected = () -> way.name().contains("CHANNEL") ? List.of()
+				: limitWarnings(output, start);
+		eventually(() -> assertThat(this.delivered.get() >= count || !unexpected.get().isEmpty()).isTrue());
+		assertThat(unexpected.get()).isEmpty();
 		assertThat(this.delivered).hasValue(count);
 		this.applications.closeAll();
 	}
