@@ -282,6 +282,9 @@ class SmallHeapTests {
 		for (int i = 0; i < count; i++) {
 			sender.broadcast(Broadcast.unique(ByteBuffer.allocate(bytes).putInt(i).array()));
 		}
+		// Let the event loop log a drop first. Spring Boot discards log lines while the
+		// next application sets up its logging.
+		result(sender.updateMetadata(new byte[0]), "the event loop");
 		withDelegate(new byte[0], false);
 	}
 
