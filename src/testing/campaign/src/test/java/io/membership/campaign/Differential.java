@@ -16,10 +16,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Differential {
 
-	private static final int TAKES = 12;
+	/**
+	 * With half as many, a difference in two thirds of the takes often passed for real.
+	 */
+	private static final int TAKES = 24;
 
 	/** The number of takes that may be without the difference. */
-	private static final int EXCEPTIONS = 2;
+	private static final int EXCEPTIONS = 4;
 
 	private Differential() {
 	}
