@@ -49,6 +49,9 @@ class CatalogLawTests {
 		}
 		assertThat(records).extracting(OwnerRecord::version).containsOnly(records.get(0).version());
 		told.forEach((update) -> merge(records.get(0), update));
+		// The first comparison may only fetch missing entries. Conflicting ones show once
+		// both records are equally complete.
+		compare(records.get(0), records.get(1));
 		compare(records.get(0), records.get(1));
 		assertThat(records.get(1).version()).isEqualTo(records.get(0).version());
 	}
