@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** As in memberlist, a join ends when the delegates have handled what it has brought. */
 class JoinDelegateTests {
 
-	private static final String OVERDUE = "have not handled a join within a minute";
+	private static final String OVERDUE = "has not finished within a minute";
 
 	private final SimulatedCluster cluster = Memberlists.cluster(119);
 
@@ -166,6 +166,59 @@ class JoinDelegateTests {
 		assertThat(this.log.messages()).anyMatch((line) -> line.contains("joins are refused"))
 			.anyMatch((line) -> line.contains("has not arrived"));
 		assertThat(InternalMemberlist.of(seed.memberlist()).memory().share(MemoryBudget.Use.STREAMS).used()).isZero();
+	}
+
+	/** The seed gossips to the joiner, which therefore no longer retries its seeds. */
+	@Test
+	void aJoinWhoseReplyWasRefusedIsFollowedByAnotherExchange() {
+		AtomicBoolean called = new AtomicBoolean();
+		SimulatedMember seed = withoutPeriodicExchanges("seed",
+				delegate(() -> called.getAndSet(true) ? "old" : "x".repeat(2_000_000), this.merged::add));
+		SimulatedMember joiner = withoutPeriodicExchanges("joiner", storing("new"));
+		assertThat(this.cluster.await(joiner.join(seed)).reached()).isZero();
+		this.cluster.advance(Duration.ofSeconds(3));
+		assertThat(this.merged).contains("old");
+	}
+
+	@Test
+	@Tag("ci")
+	void aSlowSeedNamesTheTimeoutOfAJoinEvenIfItHasJustWarnedAboutAnotherExchange() throws IOException {
+		Memberlist seed = started(Memberlist.create(
+				patient("seed").withTransport((transport) -> transport.withTcpTimeout(Duration.ofSeconds(3))),
+				delegate(() -> {
+					block();
+					return "";
+				}, this.merged::add)));
+		try (Socket socket = new Socket()) {
+			socket.connect(seed.localMember().address());
+			socket.getOutputStream()
+				.write(MessageCodec.encodeStream(new Message.PushPull(false, List.of(), new byte[0])));
+			eventually(() -> assertThat(this.log.messages())
+				.anyMatch((line) -> line.contains("raise PushPullConfig.userStateTimeout")));
+		}
+		assertThat(result(join(real("joiner", Delegates.none()), seed), "the join").reached()).isZero();
+		eventually(() -> assertThat(this.log.messages())
+			.anyMatch((line) -> line.contains("raise membership.transport.tcp-timeout")));
+	}
+
+	/** A member with a snapshot joins its previous peers and its seeds concurrently. */
+	@Test
+	void startupWaitsForAJoinThatWasStillOpenWhenAnotherOneBegan() throws IOException {
+		CountDownLatch asked = new CountDownLatch(1);
+		List<String> seed = addresses(real("seed", Delegates.none()));
+		InternalMemberlist joiner = InternalMemberlist.of(real("joiner", Delegates.none().withAlive((member) -> {
+			asked.countDown();
+			block();
+			return null;
+		})));
+		joiner.runtime().execute(() -> List.of(seed, List.<String>of()).forEach(joiner::join));
+		awaitLatch(asked, "the delegate");
+		eventually(() -> assertThat(joiner.metrics().count(Counter.PUSH_PULLS)).isPositive());
+		CompletableFuture<?> startup = joiner.whenPendingJoinsHandled();
+		letTimersRun(joiner, Duration.ofMillis(100));
+		assertThat(startup).isNotDone();
+		this.release.countDown();
+		result(startup, "the startup");
 	}
 
 	@Test
@@ -329,6 +382,13 @@ class JoinDelegateTests {
 
 	private SimulatedMember simulated(String name, Delegates delegates) {
 		return this.cluster.startMemberlist(name, this.cluster.simulation().nextAddress(), (config) -> config,
+				delegates);
+	}
+
+	private SimulatedMember withoutPeriodicExchanges(String name, Delegates delegates) {
+		return this.cluster.startMemberlist(name, this.cluster.simulation().nextAddress(),
+				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO))
+					.withLimits((limits) -> limits.withMemory(5_000_000)),
 				delegates);
 	}
 

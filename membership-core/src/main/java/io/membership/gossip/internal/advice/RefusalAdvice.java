@@ -44,7 +44,7 @@ public final class RefusalAdvice {
 					new Advice("speaks another version of the protocol",
 							"Compare membership.protocol and membership.versions of both members.")),
 			entry(WireDrop.TOO_LARGE, new Advice("sends a message or a state that is too large for this member",
-					"If it is a member, raise membership.limits.memory here to more than five times that size, and the heap with it. Nothing can exceed 20 MiB.")),
+					"If it is a member, raise membership.limits.memory here to more than five times the size of the largest one, and the heap with it. Nothing can exceed 20 MiB.")),
 			entry(GossipDrop.METADATA_TOO_LARGE,
 					new Advice("has more than 512 bytes of tags or metadata",
 							"Shorten the tags or metadata of that member.")),

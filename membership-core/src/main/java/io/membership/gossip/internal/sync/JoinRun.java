@@ -188,6 +188,10 @@ final class JoinRun {
 		}
 	}
 
+	boolean isReported() {
+		return this.resultReported;
+	}
+
 	/**
 	 * Returns whether the delegates have handled what this run has brought, and no state
 	 * is still to come for them.

@@ -144,8 +144,8 @@ public final class Joiner {
 			this.context.runtime().schedule(POLL_INTERVAL.toNanos(), () -> awaitHandled(handled, since, then));
 		}
 		else {
-			logger.warn("The delegates have not handled a join within a minute, so the application continues "
-					+ "without the cluster's state or members. Take a thread dump to see what blocks them");
+			logger.warn("A join has not finished within a minute, so the application continues without the "
+					+ "cluster's state or members. Take a thread dump to see whether a delegate or a seed lookup is blocked");
 			then.run();
 		}
 	}
@@ -156,7 +156,7 @@ public final class Joiner {
 
 	JoinRun newJoinRun(int enough, Predicate<InetSocketAddress> wanted, Consumer<Attempt> done) {
 		JoinRun run = new JoinRun(this, this.context, enough, wanted, done);
-		this.recentRuns.removeIf(JoinRun::isHandled);
+		this.recentRuns.removeIf((earlier) -> earlier.isReported() && earlier.isHandled());
 		this.recentRuns.add(run);
 		return run;
 	}
@@ -280,7 +280,7 @@ public final class Joiner {
 			@Override
 			public void onFailure(IOException cause) {
 				if (this.open) {
-					warnAboutMissingState(address, cause);
+					onStateMissing(address, cause);
 				}
 				close();
 				onJoinFailed(address, cause, run);
@@ -297,11 +297,17 @@ public final class Joiner {
 	}
 
 	/**
-	 * Warns about a seed that has accepted the connection. Unlike an unreachable one, it
-	 * is running, so it may have a state that the application now lacks.
+	 * Handles a failed join with a seed that has accepted the connection. Unlike an
+	 * unreachable one, it is running, so it may have a state that the application now
+	 * lacks. If only its reply was lost, it gossips to this member, which then counts as
+	 * joined and does not retry its seeds.
 	 */
-	private void warnAboutMissingState(InetSocketAddress address, IOException cause) {
-		if (mergesState() && !isClosed() && this.missingStateWarningLimit.tryAcquire(this.context.now())) {
+	private void onStateMissing(InetSocketAddress address, IOException cause) {
+		if (!mergesState() || isClosed()) {
+			return;
+		}
+		scheduleFollowUpPushPull();
+		if (this.missingStateWarningLimit.tryAcquire(this.context.now())) {
 			String seed = Addresses.format(address);
 			logger.warn("The state of the seed {} has not arrived, so the application may lack it: {}", seed,
 					RefusalAdvice.explain(cause, seed, this.context.config()));

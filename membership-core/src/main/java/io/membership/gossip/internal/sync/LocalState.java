@@ -55,7 +55,9 @@ public final class LocalState {
 
 	private final Deque<PendingRequest> pendingRequests = new ArrayDeque<>();
 
-	private final RateLimit warningLimit = new RateLimit(Duration.ofSeconds(30));
+	private final RateLimit refusalWarningLimit = new RateLimit(Duration.ofSeconds(30));
+
+	private final RateLimit fallbackWarningLimit = new RateLimit(Duration.ofSeconds(30));
 
 	private byte[] previousUserState = {};
 
@@ -99,8 +101,8 @@ public final class LocalState {
 	}
 
 	private void onTimeout(long token, boolean refusable) {
-		if (completeRequests((request) -> request.id() == token, null)
-				&& this.warningLimit.tryAcquire(this.context.now())) {
+		RateLimit limit = refusable ? this.refusalWarningLimit : this.fallbackWarningLimit;
+		if (completeRequests((request) -> request.id() == token, null) && limit.tryAcquire(this.context.now())) {
 			logger.warn("UserDelegate.localState is too slow, so {}", refusable
 					? "other members cannot join this one. Make it faster, or raise membership.transport.tcp-timeout on all members"
 					: "its previous state is sent. Make it faster, or raise PushPullConfig.userStateTimeout");
