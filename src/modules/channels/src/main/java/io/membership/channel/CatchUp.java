@@ -51,8 +51,8 @@ final class CatchUp {
 	private static final long TRANSFER_TIMEOUT_NANOS = 3_000_000_000L;
 
 	/**
-	 * Asking all members can take longer than one attempt. After a timeout, an attempt
-	 * that starts this soon after the latest refusal skips the members that have refused.
+	 * Asking all members can take longer than one attempt. After a timeout, a call that
+	 * comes this soon after the latest refusal skips the members that have refused.
 	 */
 	private static final long RESUME_WINDOW_NANOS = 3_000_000_000L;
 
@@ -144,6 +144,7 @@ final class CatchUp {
 	void start(long timeoutNanos, LoopCalls.Result<Boolean> result) {
 		this.pendingResults.add(result);
 		if (this.running && this.pendingResults.size() == 1) {
+			forgetOldRefusals();
 			this.nextRequestAtNanos = this.transferDeadlineNanos;
 			pollUntilFinished(++this.generation, this.runtime.nanoTime(), timeoutNanos);
 		}
@@ -185,14 +186,22 @@ final class CatchUp {
 		if (!this.running) {
 			this.running = true;
 			long now = this.runtime.nanoTime();
-			if (now - this.lastRefusalAtNanos > RESUME_WINDOW_NANOS) {
-				this.membersWithoutState.clear();
-			}
+			forgetOldRefusals();
 			this.nextRequestAtNanos = now;
 			this.transferDeadlineNanos = now;
 			this.randomPeerOffset = this.runtime.random().nextInt(Integer.MAX_VALUE);
 			pollUntilFinished(this.generation, now, timeoutNanos);
 		}
+	}
+
+	private void forgetOldRefusals() {
+		if (this.runtime.nanoTime() - this.lastRefusalAtNanos > RESUME_WINDOW_NANOS) {
+			this.membersWithoutState.clear();
+		}
+	}
+
+	boolean hasState() {
+		return this.hasState;
 	}
 
 	boolean isRunning() {

@@ -183,7 +183,7 @@ final class Channel implements StateChannel, Topic.Listener {
 	@Override
 	public CompletableFuture<Boolean> catchUp(Duration timeout) {
 		return this.loopCalls
-			.call((result) -> runOnEventLoop(() -> this.exchange.catchUp().start(timeout.toNanos(), result)));
+			.call((result) -> runOnEventLoop(() -> this.exchange.startCatchUp(timeout.toNanos(), result)));
 	}
 
 	@Override

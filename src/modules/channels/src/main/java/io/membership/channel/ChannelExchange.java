@@ -19,6 +19,7 @@ import io.membership.channel.ChannelMessage.Unavailable;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.gossip.internal.rules.Formulas;
+import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.Message;
@@ -113,6 +114,8 @@ final class ChannelExchange {
 
 	private long localChangeCount;
 
+	private boolean answeredWithoutState;
+
 	ChannelExchange(String localName, NodeRuntime runtime, Channel channel, StateCalls stateCalls, ExtensionHost host,
 			Map<String, ClusterMember> members) {
 		this.stateCalls = stateCalls;
@@ -129,6 +132,20 @@ final class ChannelExchange {
 
 	CatchUp catchUp() {
 		return this.catchUp;
+	}
+
+	/**
+	 * Starts a catch-up for a caller. A member that never calls must still answer the
+	 * others, so only the call reveals that an earlier answer was premature. The states
+	 * on the event loop, jobs and the catalog, are repaired by their owners.
+	 */
+	void startCatchUp(long timeoutNanos, LoopCalls.Result<Boolean> result) {
+		if (this.answeredWithoutState && !this.channel.config().onEventLoop()) {
+			logger.warn("This member answered a catch-up of channel {} before it had the state, so another "
+					+ "member may lack it. Call catchUp right after open", this.channel.name());
+		}
+		this.answeredWithoutState = false;
+		this.catchUp.start(timeoutNanos, result);
 	}
 
 	void onLocalChange() {
@@ -342,6 +359,7 @@ final class ChannelExchange {
 			send(peer, new Unavailable(this.channel.name(), this.localName, request.exchange()));
 		}
 		else if (!waiting && this.answeredExchanges.tryAdd(request.exchange(), peer.name(), true)) {
+			this.answeredWithoutState |= !this.catchUp.hasState();
 			// Compute no hash, which can take a snapshot for each repeated request.
 			this.stateCalls.call(0, (replica) -> {
 				Digest reply = new Digest(this.channel.name(), this.localName, request.exchange(), replica.digest());

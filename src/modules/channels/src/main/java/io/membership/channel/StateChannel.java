@@ -59,7 +59,9 @@ public interface StateChannel extends AutoCloseable {
 	/**
 	 * Fetches the state from another member immediately, for a member that has just
 	 * started. If the first attempt to join through the seeds is still in progress, waits
-	 * for it, but for no more than half of the timeout.
+	 * for it, but for no more than half of the timeout. Call this right after opening the
+	 * channel: until then, this member answers the catch-ups of other members with its
+	 * empty copy, and this call logs a warning if it has.
 	 * <p>
 	 * While a call is waiting, this member counts as lacking the state, and answers no
 	 * other member's catch-up. If the first call times out, that continues while this

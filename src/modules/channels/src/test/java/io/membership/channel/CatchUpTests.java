@@ -93,6 +93,37 @@ class CatchUpTests {
 		assertThat(this.world.await(again)).isTrue();
 	}
 
+	@Test
+	void aSecondCallAsksTheMembersAgainThatDeclinedTheFirst() {
+		this.settings = (config) -> config.withExchangeInterval(Duration.ZERO);
+		Node holder = holder();
+		holder.broken = true;
+		Node older = new Node("older", holder);
+		CompletableFuture<Boolean> first = older.channel.catchUp(Duration.ofSeconds(5));
+		Node younger = new Node("younger", holder);
+		Channels.of(younger.member.cluster()).open(StateChannelConfig.of("other"), younger);
+		younger.channel.close();
+		run(10);
+		assertThat(first).isCompletedExceptionally();
+		younger.words.add("old");
+		younger.open();
+		assertThat(this.world.await(older.channel.catchUp(Duration.ofSeconds(5)))).isTrue();
+		assertThat(older.words).contains("old");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aMemberWarnsIfItHasAnsweredWithoutTheStateBeforeItsFirstCall(boolean hadState) {
+		Node early = hadState ? holder() : new Node("early", null);
+		try (RecordedLog log = new RecordedLog("io.membership.channel", Level.WARN)) {
+			caughtUp("joiner", early);
+			this.world.await(early.channel.catchUp(LONG));
+			this.world.await(early.channel.catchUp(LONG));
+			assertThat(log.messages()).hasSize(hadState ? 0 : 1)
+				.allMatch((line) -> line.contains("Call catchUp right after open"));
+		}
+	}
+
 	/** A lone member with jobs only writes, and first catches up when a peer appears. */
 	@ParameterizedTest
 	@ValueSource(strings = { "caught up", "wrote alone", "exchanged" })
