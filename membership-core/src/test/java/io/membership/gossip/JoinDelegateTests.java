@@ -169,15 +169,32 @@ class JoinDelegateTests {
 	}
 
 	/** The seed gossips to the joiner, which therefore no longer retries its seeds. */
-	@Test
-	void aJoinWhoseReplyWasRefusedIsFollowedByAnotherExchange() {
-		AtomicBoolean called = new AtomicBoolean();
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 8 })
+	void aJoinWhoseReplyWasRefusedIsFollowedByAnotherExchangeWithThatSeed(int emptyMembers) {
+		AtomicBoolean oversized = new AtomicBoolean(true);
 		SimulatedMember seed = withoutPeriodicExchanges("seed",
-				delegate(() -> called.getAndSet(true) ? "old" : "x".repeat(2_000_000), this.merged::add));
+				delegate(() -> oversized.getAndSet(false) ? "x".repeat(2_000_000) : "old", this.merged::add));
 		SimulatedMember joiner = withoutPeriodicExchanges("joiner", storing("new"));
 		assertThat(this.cluster.await(joiner.join(seed)).reached()).isZero();
-		this.cluster.advance(Duration.ofSeconds(3));
+		for (int i = 0; i < emptyMembers; i++) {
+			this.cluster.await(withoutPeriodicExchanges("empty" + i, Delegates.none()).join(seed));
+		}
+		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(this.merged).contains("old");
+	}
+
+	@Test
+	void aSeedThatRefusesAJoinCausesNoExchangeWithOtherMembers() {
+		SimulatedMember broken = withoutPeriodicExchanges("broken",
+				delegate(() -> "x".repeat(21 << 20), this.merged::add));
+		SimulatedMember joiner = withoutPeriodicExchanges("joiner", storing("new"));
+		this.cluster.await(joiner.join(withoutPeriodicExchanges("peer", storing("old"))));
+		this.cluster.advance(Duration.ofSeconds(10));
+		this.merged.clear();
+		assertThat(this.cluster.await(joiner.join(broken)).reached()).isZero();
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(this.merged).isEmpty();
 	}
 
 	@Test

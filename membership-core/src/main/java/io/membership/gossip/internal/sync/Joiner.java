@@ -306,7 +306,7 @@ public final class Joiner {
 		if (!mergesState() || isClosed()) {
 			return;
 		}
-		scheduleFollowUpPushPull();
+		this.pushPull.scheduleRetryWith(address);
 		if (this.missingStateWarningLimit.tryAcquire(this.context.now())) {
 			String seed = Addresses.format(address);
 			logger.warn("The state of the seed {} has not arrived, so the application may lack it: {}", seed,

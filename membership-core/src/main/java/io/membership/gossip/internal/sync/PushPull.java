@@ -184,12 +184,33 @@ public final class PushPull {
 	}
 
 	private void scheduleFollowUpExchange(long join, int attempts) {
+		runAfterFollowUpDelay(() -> {
+			if (join == this.followUpGeneration && attempts > 0) {
+				exchangeWithRandomMembers(1, () -> scheduleFollowUpExchange(join, attempts - 1));
+			}
+		});
+	}
+
+	/**
+	 * Repeats a failed exchange with a seed shortly, if it has become a member by then. A
+	 * random member would not do, because it may have joined at the same time and lack
+	 * the state too.
+	 */
+	void scheduleRetryWith(InetSocketAddress seed) {
+		scheduleRetryWith(seed, FOLLOW_UP_ATTEMPTS);
+	}
+
+	private void scheduleRetryWith(InetSocketAddress seed, int attempts) {
+		runAfterFollowUpDelay(() -> {
+			if (attempts > 0 && this.table.presentAddresses().contains(seed)) {
+				exchangeInBackground(seed, () -> scheduleRetryWith(seed, attempts - 1));
+			}
+		});
+	}
+
+	private void runAfterFollowUpDelay(Runnable task) {
 		this.context.pauseDetector()
-			.schedule(FOLLOW_UP_DELAY_NANOS + this.context.runtime().random().nextLong(FOLLOW_UP_DELAY_NANOS), () -> {
-				if (join == this.followUpGeneration && attempts > 0) {
-					exchangeWithRandomMembers(1, () -> scheduleFollowUpExchange(join, attempts - 1));
-				}
-			});
+			.schedule(FOLLOW_UP_DELAY_NANOS + this.context.runtime().random().nextLong(FOLLOW_UP_DELAY_NANOS), task);
 	}
 
 	/**

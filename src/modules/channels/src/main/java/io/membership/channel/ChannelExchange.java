@@ -141,8 +141,8 @@ final class ChannelExchange {
 	 */
 	void startCatchUp(long timeoutNanos, LoopCalls.Result<Boolean> result) {
 		if (this.answeredWithoutState && !this.channel.config().onEventLoop()) {
-			logger.warn("This member answered a catch-up of channel {} before it had the state, so another "
-					+ "member may lack it. Call catchUp right after open", this.channel.name());
+			logger.warn("This member answered a catch-up of channel {} before it had the state, so this or "
+					+ "another member may lack it. Call catchUp right after open", this.channel.name());
 		}
 		this.answeredWithoutState = false;
 		this.catchUp.start(timeoutNanos, result);
