@@ -2,26 +2,26 @@ package io.membership.seeds;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import io.membership.gossip.SeedProvider;
 import io.membership.internal.FileProblem;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Reads members to join from a text file, one address per line. Text after a {@code #} is
- * a comment; empty lines are ignored. The file is read at each attempt, so it may change;
- * a missing file counts as empty.
+ * Reads members to join from a text file, separated by line breaks or commas. Text after
+ * a {@code #} is a comment. The file is read at each attempt, so it may change, or be
+ * created later; until then, each attempt fails.
  *
  * @since 0.1.0
  */
 public final class FileSeeds implements SeedProvider {
 
-	private static final Logger logger = LoggerFactory.getLogger(FileSeeds.class);
+	/** A comment, or the byte order mark that Windows tools write. */
+	private static final Pattern IGNORED_TEXT = Pattern.compile("#.*|\\uFEFF");
+
+	private static final Pattern SEPARATOR = Pattern.compile(",|\\R");
 
 	/** Enough for tens of thousands of addresses; anything larger is the wrong file. */
 	private static final long MAX_BYTES = 1024 * 1024;
@@ -47,19 +47,8 @@ public final class FileSeeds implements SeedProvider {
 			if (Files.size(this.file) > MAX_BYTES) {
 				throw new IOException("it is larger than " + MAX_BYTES + " bytes");
 			}
-			List<String> seeds = new ArrayList<>();
-			for (String line : Files.readAllLines(this.file)) {
-				int comment = line.indexOf('#');
-				String address = ((comment < 0) ? line : line.substring(0, comment)).strip();
-				if (!address.isEmpty()) {
-					seeds.add(address);
-				}
-			}
-			return seeds;
-		}
-		catch (NoSuchFileException ex) {
-			logger.debug("The seeds file {} does not exist yet", this.file);
-			return List.of();
+			String text = IGNORED_TEXT.matcher(Files.readString(this.file)).replaceAll("");
+			return SEPARATOR.splitAsStream(text).map(String::strip).filter((seed) -> !seed.isEmpty()).toList();
 		}
 		catch (IOException ex) {
 			throw new IOException("The seeds file " + this.file + " cannot be read: " + FileProblem.of(ex), ex);

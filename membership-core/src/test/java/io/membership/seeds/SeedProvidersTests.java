@@ -30,12 +30,21 @@ class SeedProvidersTests {
 	void aFileHasOneAddressPerLineAndMayHaveComments() throws IOException {
 		Path file = this.folder.resolve("seeds");
 		FileSeeds seeds = new FileSeeds(file);
-		assertThat(seeds.seeds()).as("there is no file yet").isEmpty();
+		assertThatExceptionOfType(IOException.class).isThrownBy(seeds::seeds)
+			.withMessageContainingAll(file.toString(), "it does not exist");
 		Files.writeString(file,
 				"# the old ones\n10.0.0.1:7946\n\n  host  # not its port\r\n#[fd00::1]:1\n[fd00::2]:7946");
 		assertThat(seeds.seeds()).containsExactly("10.0.0.1:7946", "host", "[fd00::2]:7946");
 		Files.writeString(file, "b\n");
 		assertThat(seeds.seeds()).as("it is read again").containsExactly("b");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "\uFEFFa:1\r\nb:2\r\n", "\uFEFF# seeds\na:1\nb:2", "\uFEFFa:1\n\uFEFFb:2\n", "a:1,b:2",
+			"a:1 , b:2, # c:3, d:4", "a:1,\r,\rb:2\r" })
+	void aFileMayHaveByteOrderMarksAndCommas(String text) throws IOException {
+		Path file = Files.writeString(this.folder.resolve("seeds"), text);
+		assertThat(new FileSeeds(file).seeds()).containsExactly("a:1", "b:2");
 	}
 
 	@Test
