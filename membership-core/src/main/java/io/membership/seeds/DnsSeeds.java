@@ -59,9 +59,6 @@ public final class DnsSeeds implements SeedProvider {
 
 	private final AtomicBoolean warnedAboutNoRecords = new AtomicBoolean();
 
-	/** The name that had records last time, which is queried first. */
-	private volatile @Nullable String lastResolvedName;
-
 	DnsSeeds(String name, int port, boolean useSrvRecords, DnsLookup lookup, Supplier<SearchDomains> searchDomains) {
 		if (!DNS_NAME_PATTERN.matcher(name).matches()) {
 			throw new IllegalArgumentException(
@@ -119,7 +116,6 @@ public final class DnsSeeds implements SeedProvider {
 				List<String> seeds = this.useSrvRecords ? resolveSrvSeeds(candidate)
 						: resolveAddresses(candidate, this.port);
 				if (!seeds.isEmpty()) {
-					this.lastResolvedName = candidate;
 					this.warnedAboutNoRecords.set(false);
 					return seeds;
 				}
@@ -140,13 +136,13 @@ public final class DnsSeeds implements SeedProvider {
 		return List.of();
 	}
 
+	/**
+	 * Returns the names in the same order at each attempt, so that one timeout does not
+	 * make a fallback permanent.
+	 */
 	private Set<String> candidateNames() {
 		SearchDomains domains = this.searchDomains.get();
 		Set<String> names = new LinkedHashSet<>();
-		String last = this.lastResolvedName;
-		if (last != null) {
-			names.add(last);
-		}
 		// Try the prefixed name first, because Kubernetes answers the plain name with all
 		// ports of a service, not only the gossip port.
 		if (this.useSrvRecords && !this.name.startsWith("_")) {
@@ -191,7 +187,8 @@ public final class DnsSeeds implements SeedProvider {
 
 	private List<String> resolveAddresses(DnsLookup.Service target, AtomicReference<@Nullable IOException> failure) {
 		try {
-			return resolveAddresses(target.host(), target.port());
+			return resolveAddresses(this.searchDomains.get().bypass(target.host(), SearchDomains.HOSTS_FILE),
+					target.port());
 		}
 		catch (IOException ex) {
 			failure.set(ex);

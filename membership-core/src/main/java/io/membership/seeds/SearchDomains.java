@@ -1,10 +1,12 @@
 package io.membership.seeds;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The search list of {@code resolv.conf}, which the JDK's DNS client ignores.
@@ -15,13 +17,19 @@ import java.util.List;
  */
 record SearchDomains(List<String> domains, int ndots) {
 
+	static final Path HOSTS_FILE = Path.of(System.getProperty("jdk.net.hosts.file", "/etc/hosts"));
+
 	/** Reads the system's list, which is empty where there is no such file. */
 	static SearchDomains fromResolvConf() {
+		return parse(readOrEmpty(Path.of("/etc/resolv.conf")));
+	}
+
+	private static String readOrEmpty(Path file) {
 		try {
-			return parse(Files.readString(Path.of("/etc/resolv.conf")));
+			return Files.readString(file, StandardCharsets.ISO_8859_1);
 		}
 		catch (IOException ex) {
-			return parse("");
+			return "";
 		}
 	}
 
@@ -52,6 +60,19 @@ record SearchDomains(List<String> domains, int ndots) {
 		boolean qualified = name.chars().filter((character) -> character == '.').count() >= this.ndots;
 		names.add(qualified ? 0 : names.size(), name);
 		return names;
+	}
+
+	/**
+	 * Appends a dot to a fully qualified name, so that a wildcard record in a search
+	 * domain cannot answer for it. A name in the hosts file stays as it is, because it
+	 * would no longer match there.
+	 */
+	String bypass(String host, Path hostsFile) {
+		if (this.domains.isEmpty() || !host.contains(".")) {
+			return host;
+		}
+		String[] listed = readOrEmpty(hostsFile).replaceAll("#.*", "").split("\\s+", -1);
+		return Stream.of(listed).anyMatch(host::equalsIgnoreCase) ? host : host + ".";
 	}
 
 }

@@ -3,8 +3,12 @@ package io.membership.seeds;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
@@ -17,7 +21,9 @@ import io.membership.seeds.internal.CompositeSeedProvider;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.membership.testing.Eventually.eventually;
@@ -44,6 +50,66 @@ class DnsNamesTests {
 				.address("pod.test", "10.0.0.1");
 			assertThat(inPod(name, dns).seeds()).containsExactly("10.0.0.1:7946");
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "orders.shop.svc.cluster.local", "_gossip._tcp.orders.svc.cluster.local" })
+	void aFallbackNameIsUsedOnlyWhileThePreferredOneFails(String fallback) throws IOException {
+		AtomicBoolean failing = new AtomicBoolean(true);
+		DnsSeeds seeds = new DnsSeeds("orders", 0, true, new DnsLookup() {
+
+			@Override
+			public List<String> resolveAddresses(String host) {
+				return List.of("10.0.0.1");
+			}
+
+			@Override
+			public List<Service> resolveServices(String name) throws IOException {
+				if (!name.equals("_gossip._tcp.orders.shop.svc.cluster.local")) {
+					return name.equals(fallback) ? List.of(new Service("pod", 8080, 0)) : List.of();
+				}
+				if (failing.getAndSet(false)) {
+					throw new IOException("timeout");
+				}
+				return List.of(new Service("pod", 7946, 0));
+			}
+
+		}, () -> POD);
+		assertThat(seeds.seeds()).containsExactly("10.0.0.1:8080");
+		assertThat(seeds.seeds()).containsExactly("10.0.0.1:7946");
+	}
+
+	@Test
+	void theSearchDomainsDoNotApplyToTheTargetOfAService() throws IOException {
+		DnsSeeds seeds = new DnsSeeds("orders", 0, true, new DnsLookup() {
+
+			/** Resolves like a system with a wildcard record in a search domain. */
+			@Override
+			public List<String> resolveAddresses(String host) throws IOException {
+				return switch (host) {
+					case "pod.test." -> List.of("10.0.0.1");
+					case "gone.test." -> throw new UnknownHostException(host);
+					default -> List.of("10.9.9.9");
+				};
+			}
+
+			@Override
+			public List<Service> resolveServices(String name) {
+				return List.of(new Service("pod.test", 7946, 0), new Service("gone.test", 7946, 0));
+			}
+
+		}, () -> POD);
+		assertThat(seeds.seeds()).containsExactly("10.0.0.1:7946");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "one.test, one.test", "two.test, two.test", "old.test, old.test.", "ne.test, ne.test.",
+			"short, short" })
+	void aTargetInTheHostsFileOrWithoutADomainIsResolvedAsIs(String target, String resolved, @TempDir Path folder)
+			throws IOException {
+		Path hosts = Files.writeString(folder.resolve("hosts"),
+				"10.0.0.1\tone.test TWO.test# caf\u00e9\n#10.0.0.2 old.test\n", StandardCharsets.ISO_8859_1);
+		assertThat(POD.bypass(target, hosts)).isEqualTo(resolved);
 	}
 
 	@Test
