@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.internal.SafeText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An address to join, as configured: {@code host}, {@code host:port}, {@code [v6]:port}
@@ -28,6 +29,8 @@ public record JoinAddress(String host, int port) {
 	private static final Pattern HOST_NAME_PATTERN = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_.-]*");
 
 	private static final Pattern JGROUPS_NOTATION = Pattern.compile("([^\\[\\]]+)\\[(\\d+)]");
+
+	private static final Pattern UNBRACKETED_PORT = Pattern.compile("(?:[^/]*/)?([^/:]*:[^/]*):(\\d{4,5})");
 
 	private static final Pattern SRV_NOTATION = Pattern
 		.compile("(?:dnssrv(?:noa)?\\+|(?:dns\\+)?(?=_[^.]+\\._(?:tcp|udp)\\.))([^:]+)(?::\\d+)?");
@@ -139,6 +142,18 @@ public record JoinAddress(String host, int port) {
 		int afterUser = text.lastIndexOf('@') + 1;
 		String user = text.substring(0, afterUser).replaceFirst("(?s):(?!//).*", ":***@");
 		return SafeText.of(user + text.substring(afterUser));
+	}
+
+	/**
+	 * Returns advice for an unreachable seed such as {@code fd00::4:7946}, whose last
+	 * group may be meant as a port; otherwise {@code null}.
+	 */
+	public static @Nullable String bracketAdvice(String seed) {
+		Matcher parts = UNBRACKETED_PORT.matcher(seed.trim());
+		return (parts.matches() && isIpLiteral(parts.group(1)))
+				? "If " + parts.group(2) + " is the port, write [address]:port, as in "
+						+ SafeText.of("[" + parts.group(1) + "]:" + parts.group(2))
+				: null;
 	}
 
 	/** An IPv6 address may name the interface of this machine, as in fe80::1%eth0. */
