@@ -15,11 +15,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
@@ -131,14 +133,21 @@ final class SslBundleEngines implements TlsEngines {
 		if (standard && hasDefaultManagers(bundle)
 				&& bundle.getManagers().getTrustManagers()[0] instanceof X509ExtendedTrustManager trust) {
 			try {
-				context.init(bundle.getManagers().getKeyManagers(),
-						new TrustManager[] { new SignatureCheckingTrustManager(trust) }, null);
+				context.init(keyManagersOf(bundle), new TrustManager[] { new SignatureCheckingTrustManager(trust) },
+						null);
 			}
 			catch (KeyManagementException ex) {
 				throw new IllegalStateException("Cannot use the stores of membership.ssl.bundle", ex);
 			}
 		}
 		return context;
+	}
+
+	private static KeyManager[] keyManagersOf(SslBundle bundle) {
+		KeyManager[] managers = bundle.getManagers().getKeyManagers();
+		String alias = bundle.getKey().getAlias();
+		return (alias != null && managers[0] instanceof X509ExtendedKeyManager keys)
+				? new KeyManager[] { new AliasKeyManager(keys, alias) } : managers;
 	}
 
 	private static boolean hasDefaultManagers(SslBundle bundle) {
@@ -168,7 +177,8 @@ final class SslBundleEngines implements TlsEngines {
 		}
 		List<List<X509Certificate>> chains = new ArrayList<>();
 		try {
-			for (String alias : Collections.list(keys.aliases())) {
+			String chosen = (bundle.getKey() != null) ? bundle.getKey().getAlias() : null;
+			for (String alias : (chosen != null) ? List.of(chosen) : Collections.list(keys.aliases())) {
 				Certificate[] chain = keys.getCertificateChain(alias);
 				if (chain != null && chain.length > 0) {
 					chains.add(Stream.of(chain).map(X509Certificate.class::cast).toList());

@@ -4,23 +4,30 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 
 import io.membership.ConfigException;
 import io.membership.TlsEngines;
 import io.membership.spring.internal.properties.SslProperties;
 import io.membership.testing.TestCertificates;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundleKey;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.ssl.SslManagerBundle;
 import org.springframework.boot.ssl.SslOptions;
@@ -95,6 +102,44 @@ class SslBundleEnginesTests {
 			.isThrownBy(() -> SslBundleEngines.of(new SslProperties(null, "members", false), none));
 		assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> SslBundleEngines.of(new SslProperties(null, null, true), none));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "member", "renewed" })
+	void onlyTheKeyOfTheAliasIsUsedAsClientAndAsServer(String alias) throws Exception {
+		KeyStore keys = KeyStore.getInstance("JKS");
+		keys.load(null, null);
+		for (TestCertificates each : List.of(TestCertificates.MEMBER, TestCertificates.RENEWED)) {
+			KeyStore one = createStores(each, TestCertificates.authority()).getKeyStore();
+			keys.setKeyEntry(each.name().toLowerCase(Locale.ROOT), one.getKey("ssl", null), "secret".toCharArray(),
+					one.getCertificateChain("ssl"));
+		}
+		this.bundles.updateBundle("members", SslBundle
+			.of(SslStoreBundle.of(keys, "secret", this.stores.getTrustStore()), SslBundleKey.of(null, alias)));
+		InetSocketAddress peer = new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946);
+		SSLEngine client = this.engines.create(peer);
+		SSLEngine server = this.engines.create(peer);
+		client.setUseClientMode(true);
+		server.setUseClientMode(false);
+		server.setNeedClientAuth(true);
+		ByteBuffer toServer = ByteBuffer.allocate(1 << 17);
+		ByteBuffer toClient = ByteBuffer.allocate(1 << 17);
+		for (int step = 0; step < 20; step++) {
+			sendRecord(client, toServer, server);
+			sendRecord(server, toClient, client);
+		}
+		assertThat(server.getSession().getPeerCertificates()).startsWith(keys.getCertificate(alias));
+		assertThat(client.getSession().getPeerCertificates()).startsWith(keys.getCertificate(alias));
+		assertThat(this.engines.certificates()).singleElement().isEqualTo(keys.getCertificate(alias));
+	}
+
+	private static void sendRecord(SSLEngine from, ByteBuffer wire, SSLEngine to) throws SSLException {
+		from.wrap(ByteBuffer.allocate(0), wire);
+		to.unwrap(wire.flip(), ByteBuffer.allocate(1 << 16));
+		wire.compact();
+		for (Runnable task = to.getDelegatedTask(); task != null; task = to.getDelegatedTask()) {
+			task.run();
+		}
 	}
 
 	static TlsEngines createEngines(SslBundles bundles) {
