@@ -42,8 +42,12 @@ public record SeedSchema(String tableName, String scriptLocation, @Nullable Stri
 
 	/** Creates the table, or throws an exception that explains why it does not. */
 	void createTable(Connection connection) throws SQLException, IOException {
-		String script = this.scriptLocation.replace("@@platform@@",
-				StringUtils.hasText(this.platform) ? this.platform : platformOf(connection));
+		String database = StringUtils.hasText(this.platform) ? this.platform.strip() : platformOf(connection);
+		String script = this.scriptLocation.replace("@@platform@@", database);
+		if (!this.resourceLoader.getResource(script).exists()) {
+			throw new SQLException("There is no script for " + database
+					+ ". If the table is missing, create it as in classpath:io/membership/jdbc/schema-h2.sql");
+		}
 		if (!this.shouldInitialize.test(String.valueOf(connection.getMetaData().getURL()))) {
 			throw new SQLException(
 					"If the table is missing, set membership.seeds.jdbc.initialize-schema=always, or run " + script);

@@ -69,10 +69,12 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 						"INSERT INTO %T (MEMBER_NAME, EXPIRY_TIME, CLUSTER_NAME, ADDRESS) VALUES (?, ?, ?, ?)", row);
 			}
 			long cutoff = now - EXPIRED_ROW_RETENTION.toMillis();
+			// With sql_safe_updates, a DELETE needs a key or a limit.
+			String limit = isMySql(connection) ? " LIMIT " + MAX_ROWS : "";
 			// Delete only if there is something to delete, because InnoDB locks every row
 			// that a DELETE scans.
 			return (queryForLong(connection, "SELECT COUNT(*) FROM %T WHERE EXPIRY_TIME <= ?", cutoff) > 0)
-					? executeUpdate(connection, "DELETE FROM %T WHERE EXPIRY_TIME <= ?", cutoff) : 0;
+					? executeUpdate(connection, "DELETE FROM %T WHERE EXPIRY_TIME <= ?" + limit, cutoff) : 0;
 		});
 	}
 
@@ -111,7 +113,7 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 		if (isTransient(failure)) {
 			return work.run(connection);
 		}
-		if (!isTableUnusable(failure)) {
+		if (!isTableUnusable(connection, failure)) {
 			throw failure;
 		}
 		String advice = "Check the columns of the table and the privileges of the database user";
@@ -130,8 +132,8 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 		}
 		catch (SQLException ex) {
 			// The advice comes first, because the diagnosis truncates long messages.
-			throw isTableUnusable(ex) ? new SQLException(advice + ". " + ex.getMessage(), UNUSABLE_TABLE_SQL_STATE, ex)
-					: ex;
+			throw isTableUnusable(connection, ex)
+					? new SQLException(advice + ". " + ex.getMessage(), UNUSABLE_TABLE_SQL_STATE, ex) : ex;
 		}
 	}
 
@@ -145,20 +147,30 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 	}
 
 	/** Returns whether a table, a column or a privilege is missing. */
-	private static boolean isTableUnusable(SQLException ex) {
-		return String.valueOf(ex.getSQLState()).matches("(42|S0).*") && !isTransient(ex);
+	private static boolean isTableUnusable(Connection connection, SQLException ex) throws SQLException {
+		if (!String.valueOf(ex.getSQLState()).matches("(42|S0).*") || isTransient(ex)) {
+			return false;
+		}
+		// SQL Server's driver reports these states for almost every error, even a full
+		// log, so the code decides.
+		return !SeedSchema.platformOf(connection).equals("sqlserver")
+				|| List.of(207, 208, 229, 230).contains(ex.getErrorCode());
 	}
 
 	/** A query timeout alone does not end the wait for a server that has vanished. */
 	private static SettingRestorer applyNetworkTimeout(Connection connection) throws SQLException {
+		// HikariCP closes a connection that reports an unsupported feature, as these
+		// would.
+		if (connection.getMetaData().getDatabaseProductName().matches("HSQL.*|Apache Derby")) {
+			return SettingRestorer.NONE;
+		}
 		try {
 			int before = connection.getNetworkTimeout();
 			connection.setNetworkTimeout(Runnable::run, (QUERY_TIMEOUT_SECONDS + 5) * 1000);
 			return () -> connection.setNetworkTimeout(Runnable::run, before);
 		}
 		catch (SQLFeatureNotSupportedException ex) {
-			return () -> {
-			};
+			return SettingRestorer.NONE;
 		}
 	}
 
@@ -170,7 +182,7 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 
 	/** Returns the time of the database, in milliseconds since the epoch. */
 	private long databaseTimeMillis(Connection connection) throws SQLException {
-		if (List.of("mysql", "mariadb").contains(SeedSchema.platformOf(connection))) {
+		if (isMySql(connection)) {
 			// In these databases, CURRENT_TIMESTAMP depends on the session's time zone.
 			return queryForLong(connection, "SELECT UNIX_TIMESTAMP() * 1000");
 		}
@@ -183,6 +195,10 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 				.toInstant()
 				.toEpochMilli();
 		}
+	}
+
+	private static boolean isMySql(Connection connection) throws SQLException {
+		return List.of("mysql", "mariadb").contains(SeedSchema.platformOf(connection));
 	}
 
 	private long queryForLong(Connection connection, String sql, Object... values) throws SQLException {
@@ -221,6 +237,9 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 
 	/** Restores a setting before the connection returns to the application's pool. */
 	private interface SettingRestorer extends AutoCloseable {
+
+		SettingRestorer NONE = () -> {
+		};
 
 		@Override
 		void close() throws SQLException;

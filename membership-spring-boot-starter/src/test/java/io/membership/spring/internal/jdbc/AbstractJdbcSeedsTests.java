@@ -44,7 +44,7 @@ abstract class AbstractJdbcSeedsTests {
 
 	static final String ALWAYS = "membership.seeds.jdbc.initialize-schema=always";
 
-	private static final SeedSchema SCHEMA = new SeedSchema("MEMBERSHIP_SEEDS",
+	static final SeedSchema SCHEMA = new SeedSchema("MEMBERSHIP_SEEDS",
 			"classpath:io/membership/jdbc/schema-@@platform@@.sql", null, (url) -> true, new DefaultResourceLoader());
 
 	JdbcMembers members;
