@@ -1,4 +1,4 @@
-# The release name is the name of the application. See src/docs/guides/kubernetes.md.
+# The application is named after the release, or RELEASE-ALIAS in an umbrella chart. See src/docs/guides/kubernetes.md.
 
 # Required: the image of the application, with its tag.
 image: ""
@@ -26,7 +26,7 @@ readinessProbe: {}
 # Defaults to the check of the liveness probe, for up to two minutes.
 startupProbe: {}
 
-# Releases in one namespace with the same value form one cluster. Defaults to the release name.
+# Releases in one namespace with the same value form one cluster. Defaults to the application's name.
 cluster: ""
 
 encryption:

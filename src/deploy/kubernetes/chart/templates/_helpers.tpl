@@ -1,5 +1,11 @@
+{{/* The name of the application. An umbrella chart can include this one under several aliases. */}}
+{{- define "membership.name" -}}
+{{ .Release.Name }}
+{{- if not (or (eq .Chart.Name "membership-application") .Chart.IsRoot) }}-{{ lower .Chart.Name | replace "_" "-" }}{{ end }}
+{{- end }}
+
 {{- define "membership.cluster" -}}
-{{ .Values.cluster | default .Release.Name }}
+{{ .Values.cluster | default (include "membership.name" .) }}
 {{- end }}
 
 {{/* Selects the pods of all releases that form the cluster. */}}
@@ -8,7 +14,7 @@ membership.io/cluster: {{ include "membership.cluster" . | quote }}
 {{- end }}
 
 {{- define "membership.releaseSelector" -}}
-app.kubernetes.io/name: {{ .Release.Name | quote }}
+app.kubernetes.io/name: {{ include "membership.name" . | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
@@ -85,7 +91,7 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
   "JDK_JAVA_OPTIONS" "-XX:+ExitOnOutOfMemoryError"
   "SERVER_PORT" $ports.http
   "MEMBERSHIP_BINDPORT" $ports.gossip
-  "MEMBERSHIP_JOIN" (printf "%s-gossip:%d" .Release.Name (int $ports.gossip))
+  "MEMBERSHIP_JOIN" (printf "%s-gossip:%d" (include "membership.name" .) (int $ports.gossip))
   "MEMBERSHIP_CLUSTERNAME" (printf "%s.%s" (include "membership.cluster" .) .Release.Namespace)
   "MEMBERSHIP_ENCRYPTION_REQUIRED" true
   "MEMBERSHIP_ENCRYPTION_KEYS" (dict "secretKeyRef" (dict "name" (include "membership.keySecret" .) "key" "key")) }}

@@ -9,7 +9,7 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: {{ .Release.Name | quote }}
+  name: {{ include "membership.name" . | quote }}
 spec:
   {{- if not (or .Values.autoscaling.enabled (kindIs "invalid" .Values.replicas)) }}
   replicas: {{ .Values.replicas }}

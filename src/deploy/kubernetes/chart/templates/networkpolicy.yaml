@@ -4,7 +4,7 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ .Release.Name | quote }}
+  name: {{ include "membership.name" . | quote }}
 spec:
   podSelector:
     matchLabels: {{- include "membership.releaseSelector" . | nindent 6 }}

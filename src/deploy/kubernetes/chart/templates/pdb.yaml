@@ -2,7 +2,7 @@
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ .Release.Name }}-member
+  name: {{ include "membership.name" . }}-member
 spec:
   maxUnavailable: 1
   unhealthyPodEvictionPolicy: AlwaysAllow

@@ -3,7 +3,7 @@
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
-  name: {{ .Release.Name | quote }}
+  name: {{ include "membership.name" . | quote }}
   {{- with .Values.podMonitor.labels }}
   labels: {{- toYaml . | nindent 4 }}
   {{- end }}

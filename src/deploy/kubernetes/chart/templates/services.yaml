@@ -3,7 +3,7 @@
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-gossip
+  name: {{ include "membership.name" . }}-gossip
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -16,7 +16,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name | quote }}
+  name: {{ include "membership.name" . | quote }}
 spec:
   selector: {{- include "membership.releaseSelector" . | nindent 4 }}
   ports:

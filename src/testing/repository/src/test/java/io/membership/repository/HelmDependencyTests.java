@@ -1,0 +1,89 @@
+package io.membership.repository;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.membership.testing.ProgramResult;
+import io.membership.testing.RequiresProgram;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.FileSystemUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Renders the chart as a dependency of an umbrella chart. */
+@RequiresProgram("helm")
+class HelmDependencyTests {
+
+	private static final Path CHART = Path.of("../../..", "src", "deploy", "kubernetes", "chart");
+
+	private static final String ALIASES = """
+			- {name: membership-application, version: 0.1.0, alias: orders}
+			- {name: membership-application, version: 0.1.0, alias: Stock_Service, condition: Stock_Service.enabled}
+			""";
+
+	@TempDir
+	private Path umbrella;
+
+	@Test
+	void eachAliasIsASeparateApplicationAndCluster() throws IOException {
+		List<JsonNode> resources = render(ALIASES,
+				"orders.image=a,Stock_Service.image=b,orders.autoscaling.enabled=true");
+		assertThat(names(resources)).doesNotHaveDuplicates()
+			.contains("Deployment/shop-orders", "Deployment/shop-stock-service", "Secret/shop-orders-gossip",
+					"Secret/shop-stock-service-gossip", "Service/shop-orders-gossip",
+					"HorizontalPodAutoscaler/shop-orders");
+		assertThat(resources).filteredOn((resource) -> resource.path("kind").asString().equals("Deployment"))
+			.allSatisfy((deployment) -> assertThat(deployment.findValuesAsString("value"))
+				.contains(deployment.at("/metadata/name").asString() + "-gossip:7946"))
+			.extracting((deployment) -> deployment.at("/spec/selector"))
+			.doesNotHaveDuplicates();
+	}
+
+	@Test
+	void aliasesOfOneClusterShareOneKey() throws IOException {
+		assertThat(names(
+				render(ALIASES, "orders.image=a,Stock_Service.image=b,orders.cluster=all,Stock_Service.cluster=all")))
+			.filteredOn((name) -> name.startsWith("Secret/"))
+			.containsExactly("Secret/all-gossip");
+	}
+
+	@Test
+	void aConditionCanEnableAnAlias() throws IOException {
+		assertThat(names(render(ALIASES, "orders.image=a,Stock_Service.image=b,Stock_Service.enabled=true")))
+			.contains("Deployment/shop-stock-service");
+	}
+
+	@Test
+	void aDependencyWithoutAnAliasIsNamedAfterTheRelease() throws IOException {
+		assertThat(names(render("- {name: membership-application, version: 0.1.0}", "membership-application.image=a")))
+			.contains("Deployment/shop", "Secret/shop-gossip");
+	}
+
+	private List<JsonNode> render(String dependencies, String values) throws IOException {
+		Files.writeString(this.umbrella.resolve("Chart.yaml"),
+				"apiVersion: v2\nname: umbrella\nversion: 1.0.0\ndependencies:\n" + dependencies);
+		FileSystemUtils.copyRecursively(CHART, this.umbrella.resolve("charts/membership-application"));
+		ProgramResult result = ProgramResult.of("helm", "template", "shop", this.umbrella.toString(), "--set", values);
+		assertThat(result.isSuccess()).as(result.output()).isTrue();
+		List<JsonNode> resources = new ArrayList<>();
+		for (Object resource : new Yaml().loadAll(result.output())) {
+			resources.add(JsonMapper.shared().valueToTree(resource));
+		}
+		return resources;
+	}
+
+	private static List<String> names(List<JsonNode> resources) {
+		return resources.stream()
+			.map((resource) -> resource.path("kind").asString() + "/" + resource.at("/metadata/name").asString())
+			.toList();
+	}
+
+}
