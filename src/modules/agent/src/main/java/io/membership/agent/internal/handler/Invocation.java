@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import io.membership.ClusterMember;
 import io.membership.cluster.ReceivedQuery;
 import io.membership.cluster.SerfEvent;
+import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,8 +111,8 @@ record Invocation(String eventDescription, Map<String, String> environment, byte
 			.map((tag) -> escape(tag.getKey()) + "=" + escape(tag.getValue()))
 			.collect(Collectors.joining(","));
 		String role = Objects.requireNonNullElse(member.tags().get(ROLE_TAG), "");
-		return escape(member.name()) + "\t" + member.address().getAddress().getHostAddress() + "\t" + escape(role)
-				+ "\t" + tags + "\n";
+		return escape(member.name()) + "\t" + NetUtil.toAddressString(member.address().getAddress()) + "\t"
+				+ escape(role) + "\t" + tags + "\n";
 	}
 
 	/** Ends with a line feed, so that line-wise readers see the last line. */

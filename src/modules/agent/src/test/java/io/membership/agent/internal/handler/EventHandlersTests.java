@@ -97,6 +97,12 @@ class EventHandlersTests {
 	}
 
 	@Test
+	void anIpv6AddressIsAbbreviatedAsBySerf() {
+		ClusterMember member = member("a", new InetSocketAddress("fd00::1", 7946), Map.of());
+		assertThat(Invocation.of(joined(member), "self", Map.of()).input()).isEqualTo(bytes("a\tfd00::1\t\t\n"));
+	}
+
+	@Test
 	void queriesProvideTheirNameTimeAndPayload() {
 		EventHandlers handlers = handlers(DIRECT, "query:load=" + program("record-variables SERF_Q record-input"));
 		handlers.clusterEvent(new SerfEvent.Query(new Question("load", bytes("how\n"))));
@@ -429,9 +435,12 @@ class EventHandlersTests {
 	}
 
 	private static ClusterMember member(String name, Map<String, String> tags) {
-		return new MemberDetails(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946), tags,
-				MemberStatus.ALIVE, false, Instant.EPOCH, 1, new ProtocolVersions(1, 5, 2, 2, 5, 5), null, false, 0,
-				false);
+		return member(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), 7946), tags);
+	}
+
+	private static ClusterMember member(String name, InetSocketAddress address, Map<String, String> tags) {
+		return new MemberDetails(name, address, tags, MemberStatus.ALIVE, false, Instant.EPOCH, 1,
+				new ProtocolVersions(1, 5, 2, 2, 5, 5), null, false, 0, false);
 	}
 
 	private static byte[] bytes(String text) {
