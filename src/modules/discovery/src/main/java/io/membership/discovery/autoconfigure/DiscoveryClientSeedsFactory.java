@@ -39,8 +39,8 @@ final class DiscoveryClientSeedsFactory implements SeedProviderFactory, SmartIni
 			.stream()
 			.filter(StringUtils::hasText)
 			.map(String::strip)
-			.filter((service) -> !service.equals("false"))
-			.map((service) -> service.equals("true")
+			.filter((service) -> !service.equalsIgnoreCase("false"))
+			.map((service) -> service.equalsIgnoreCase("true")
 					? this.context.getEnvironment().getProperty("spring.application.name", "application") : service)
 			.toList();
 		if (services.isEmpty()) {

@@ -14,7 +14,10 @@ import io.membership.discovery.internal.cloud.OtherRegistries;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.context.SeedProviderFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -64,6 +67,27 @@ class DiscoveryClientSeedsTests {
 					"c", "d");
 
 		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, orders, unused", "TRUE, orders, unused", "order_service, orders, unused",
+			"true, order_service, orders", "true, order_service, 'shop, orders'" })
+	void theApplicationIsFoundUnderTheNameThatTheRegistryUses(String property, String serviceId, String eurekaName) {
+		Registry registry = new Registry(List.of(new Instance("a", Map.of("membership-address", "127.0.0.1:1"))));
+		Instance registration = new Instance("b", new HashMap<>());
+		registration.setServiceId(serviceId);
+		this.runner.withBean(DiscoveryClient.class, () -> registry)
+			.withBean(Registration.class, () -> registration)
+			.withPropertyValues("spring.application.name=order_service",
+					"membership.seeds.discovery-client=" + property, "eureka.instance.virtualHostName=" + eurekaName)
+			.run((context) -> {
+				assertThat(context.getBeanProvider(SeedProviderFactory.class)
+					.stream()
+					.map(SeedProviderFactory::create)
+					.filter(DiscoveryClientSeeds.class::isInstance)).singleElement()
+					.satisfies((provider) -> assertThat(provider.seeds()).containsExactly("127.0.0.1:1"));
+				assertThat(new DiscoveryClientSeeds(new OtherRegistries(context), List.of("stock")).seeds()).isEmpty();
+			});
 	}
 
 	@Test

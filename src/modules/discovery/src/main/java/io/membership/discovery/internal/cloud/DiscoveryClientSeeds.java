@@ -107,7 +107,8 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 		@Override
 		public List<String> seeds() {
 			List<String> seeds = new ArrayList<>();
-			for (String service : DiscoveryClientSeeds.this.serviceIds) {
+			for (String service : DiscoveryClientSeeds.this.registries
+				.withRegisteredNames(DiscoveryClientSeeds.this.serviceIds)) {
 				for (ServiceInstance instance : this.client.getInstances(service)) {
 					String seed = gossipAddressOf(instance);
 					if (seed != null) {

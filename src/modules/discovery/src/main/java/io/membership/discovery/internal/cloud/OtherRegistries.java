@@ -1,8 +1,10 @@
 package io.membership.discovery.internal.cloud;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -10,11 +12,14 @@ import io.membership.discovery.cloud.MembershipRegistration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
 import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** The discovery clients and registrations of the application, except the catalog's. */
@@ -65,6 +70,27 @@ public final class OtherRegistries {
 			// registry only if it lists services.
 			.filter((client) -> !(client instanceof SimpleDiscoveryClient && client.getServices().isEmpty()))
 			.toList();
+	}
+
+	/**
+	 * If the services include this application, adds the names under which the registries
+	 * list it. Consul registers {@code order_service} as {@code order-service}, and
+	 * Eureka finds instances by their virtual host names.
+	 */
+	Set<String> withRegisteredNames(List<String> services) {
+		Set<String> names = new LinkedHashSet<>(services);
+		Environment environment = this.context.getEnvironment();
+		if (names.contains(environment.getProperty("spring.application.name", "application"))) {
+			for (Registration registration : this.context.getBeanProvider(Registration.class)) {
+				if (!(registration instanceof MembershipRegistration) && registration.getServiceId() != null) {
+					names.add(registration.getServiceId());
+				}
+			}
+			Binder.get(environment)
+				.bind("eureka.instance.virtual-host-name", Bindable.listOf(String.class))
+				.ifBound(names::addAll);
+		}
+		return names;
 	}
 
 	/** Adds an entry to the metadata of the registrations, without network access. */
