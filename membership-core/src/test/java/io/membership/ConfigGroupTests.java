@@ -159,6 +159,9 @@ class ConfigGroupTests {
 		if (type == boolean.class) {
 			return !((Boolean) value);
 		}
+		if (type == Boolean.class) {
+			return value == null;
+		}
 		if (type == int.class) {
 			return (Integer) value + 1;
 		}

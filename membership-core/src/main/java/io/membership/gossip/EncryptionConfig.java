@@ -1,6 +1,7 @@
 package io.membership.gossip;
 
 import io.membership.Keyring;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Settings for encrypting the member's traffic.
@@ -13,10 +14,18 @@ public interface EncryptionConfig {
 
 	/**
 	 * Keys, the same in the whole cluster; the first one encrypts, all of them decrypt.
-	 * Without a key or TLS, the cluster uses plaintext, and any host that reaches the
-	 * port can read and forge membership.
+	 * See {@link #required()} for a member that has none.
 	 */
 	Keyring keyring();
+
+	/**
+	 * Whether the member needs a key. By default ({@code null}), a member without a key
+	 * or TLS listens only on the loopback interface, and does not start if its addresses
+	 * or seeds lead beyond it. If {@code true}, it never starts without a key. If
+	 * {@code false}, it uses plaintext on any network, and any host that reaches its port
+	 * can act as a member.
+	 */
+	@Nullable Boolean required();
 
 	/**
 	 * Whether the member refuses plaintext once it has a key. Set it to false only while
@@ -38,6 +47,9 @@ public interface EncryptionConfig {
 
 	/** Returns a copy with another {@link #keyring()}. */
 	EncryptionConfig withKeyring(Keyring value);
+
+	/** Returns a copy with another {@link #required()}. */
+	EncryptionConfig withRequired(@Nullable Boolean value);
 
 	/** Returns a copy with another {@link #verifyIncoming()}. */
 	EncryptionConfig withVerifyIncoming(boolean value);

@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 public interface NetworkConfig {
 
 	/**
-	 * Address to bind UDP and TCP to. The default is the IPv6 wildcard {@code ::}, which
-	 * accepts IPv4 as well; on a host without IPv6 it stands for {@code 0.0.0.0}.
+	 * Address to bind UDP and TCP to, or {@code null} for all IPv4 and IPv6 addresses. A
+	 * member that {@linkplain EncryptionConfig#required() lacks a key} then binds to the
+	 * loopback address instead.
 	 */
-	InetAddress bindAddress();
+	@Nullable InetAddress bindAddress();
 
 	/** Port to bind UDP and TCP to; 0 picks a free one. */
 	int bindPort();
@@ -35,7 +36,7 @@ public interface NetworkConfig {
 	int advertisePort();
 
 	/** Returns a copy with another {@link #bindAddress()}. */
-	NetworkConfig withBindAddress(InetAddress value);
+	NetworkConfig withBindAddress(@Nullable InetAddress value);
 
 	/** Returns a copy with another {@link #bindPort()}. */
 	NetworkConfig withBindPort(int value);

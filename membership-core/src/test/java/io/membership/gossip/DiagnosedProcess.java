@@ -64,6 +64,7 @@ public final class DiagnosedProcess {
 		TlsEngines tls = settings.containsKey("keystore")
 				? engines(Path.of(settings.get("keystore")), Path.of(settings.get("truststore"))) : null;
 		return MemberlistConfig.lan(settings.get("name"))
+			.withEncryption((encryption) -> encryption.withRequired(false))
 			.withLabel(settings.getOrDefault("label", ""))
 			.withNetwork((network) -> network.withBindAddress(bind)
 				.withBindPort(Integer.parseInt(settings.get("port")))

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.gossip.internal.config.DefaultNetworkConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.Ports;
 import org.junit.jupiter.api.AfterEach;
@@ -71,10 +70,8 @@ class LoopbackTests {
 	void aMemberIsReachedAtAnAdvertisedAddressThatDiffersFromItsBindAddress() throws IOException {
 		Memberlist a = start("a", (config) -> config);
 		InetAddress advertised = InetAddress.getByName("127.0.0.2");
-		Memberlist b = start("b",
-				(config) -> config
-					.withNetwork((network) -> network.withBindAddress(DefaultNetworkConfig.defaults().bindAddress())
-						.withAdvertiseAddress(advertised)));
+		Memberlist b = start("b", (config) -> config.withEncryption((encryption) -> encryption.withRequired(false))
+			.withNetwork((network) -> network.withBindAddress(null).withAdvertiseAddress(advertised)));
 		join(b, "127.0.0.1:" + a.localMember().address().getPort());
 		assertThat(a.gossipMember("b").orElseThrow().address().getAddress()).isEqualTo(advertised);
 		await("an answer within the probe timeout").ignoreExceptions()

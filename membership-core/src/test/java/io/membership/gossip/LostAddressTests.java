@@ -104,6 +104,7 @@ class LostAddressTests {
 
 	private Memberlist start(UnaryOperator<NetworkConfig> more) throws IOException {
 		MemberlistConfig config = MemberlistConfig.lan("a")
+			.withEncryption((encryption) -> encryption.withRequired(false))
 			.withNetwork((network) -> more.apply(network.withBindAddress(FakeNetwork.ip("10.0.0.1"))));
 		Memberlist member = InternalMemberlist.create(config, Delegates.none(), (options) -> onTheFakeNetwork(
 				InternalSimulation.of(this.cluster.simulation()).transportFactory().bind(options)));

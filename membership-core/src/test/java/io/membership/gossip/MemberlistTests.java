@@ -54,6 +54,7 @@ class MemberlistTests {
 	void aMemberIsNotRunningUntilItsStateCanBeRead() throws IOException {
 		InetSocketAddress address = this.cluster.simulation().nextAddress();
 		MemberlistConfig config = MemberlistConfig.lan("a")
+			.withEncryption((encryption) -> encryption.withRequired(false))
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()));
 		AtomicReference<InternalMemberlist> member = new AtomicReference<>();
 		member.set(InternalMemberlist.create(config, Delegates.none(), (options) -> {

@@ -189,6 +189,7 @@ class MistakeTests {
 		try (ServerSocket server = new ServerSocket(Ports.reserve(), 10, loopback);
 				Memberlist member = InternalMemberlist.create(
 						MemberlistConfig.lan("a")
+							.withEncryption((encryption) -> encryption.withRequired(false))
 							.withNetwork((network) -> network.withBindAddress(loopback).withBindPort(0))
 							.withSeeds((seeds) -> seeds.withAddresses(
 									List.of(Addresses.format((InetSocketAddress) server.getLocalSocketAddress())))),

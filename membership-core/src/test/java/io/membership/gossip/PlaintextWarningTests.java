@@ -8,7 +8,6 @@ import java.util.function.UnaryOperator;
 import ch.qos.logback.classic.Level;
 import io.membership.Keyring;
 import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.gossip.internal.config.DefaultNetworkConfig;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.testing.RecordedLog;
@@ -25,7 +24,8 @@ class PlaintextWarningTests {
 
 	@Test
 	void anExternallyReachablePortCausesAWarningEvenIfOnlyLoopbackIsAdvertised() throws IOException {
-		assertThat(warnings(DefaultNetworkConfig.defaults().bindAddress(), (config) -> config)).singleElement()
+		assertThat(warnings(null, (config) -> config.withEncryption((encryption) -> encryption.withRequired(false))))
+			.singleElement()
 			.asString()
 			.contains("Gossip is not encrypted")
 			.contains("membership.encryption.keys");
@@ -38,7 +38,7 @@ class PlaintextWarningTests {
 
 	@Test
 	void encryptedTrafficCausesNoWarning() throws IOException {
-		assertThat(warnings(DefaultNetworkConfig.defaults().bindAddress(),
+		assertThat(warnings(null,
 				(config) -> config
 					.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(new byte[16]))))))
 			.isEmpty();

@@ -213,6 +213,7 @@ class SeedProviderTests {
 			SeedProvider provider) throws IOException {
 		Memberlist list = InternalMemberlist.create(
 				MemberlistConfig.local(name)
+					.withEncryption((encryption) -> encryption.withRequired(false))
 					.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
 					.withSeeds((join) -> join.withRetry((retry) -> retry.withInterval(Duration.ofMillis(200))))
 					.withSeeds((join) -> join.withAddresses(seeds).withProvider(provider)),

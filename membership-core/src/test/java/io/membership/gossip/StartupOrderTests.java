@@ -22,6 +22,7 @@ class StartupOrderTests {
 	void aMemberJoinsEvenIfTheStartingThreadIsPreemptedBeforeTheTransportStarts() throws IOException {
 		this.cluster.start("seed");
 		MemberlistConfig config = MemberlistConfig.lan("member")
+			.withEncryption((encryption) -> encryption.withRequired(false))
 			.withNetwork((network) -> network.withBindAddress(FakeNetwork.ip("10.0.0.2")))
 			.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946")));
 		Memberlist member = InternalMemberlist.create(config, Delegates.none(), (options) -> preempting(

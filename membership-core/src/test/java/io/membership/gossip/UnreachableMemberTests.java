@@ -198,7 +198,8 @@ class UnreachableMemberTests {
 		SimulatedMember seed = cluster.startMemberlist("seed", (config) -> config
 			.withTransport((transport) -> transport.withCidrsAllowed(List.of(CidrBlock.parse("10.0.0.1/32")))));
 		InetAddress address = FakeNetwork.ip("10.0.0.2");
-		MemberlistConfig config = withSeed(MemberlistConfig.lan("x"), seed)
+		MemberlistConfig config = withSeed(
+				MemberlistConfig.lan("x").withEncryption((encryption) -> encryption.withRequired(false)), seed)
 			.withNetwork((network) -> network.withBindAddress(address).withAdvertiseAddress(address));
 		Memberlist member = InternalMemberlist.create(config, Delegates.none(), (options) -> boundToAllInterfaces(
 				InternalSimulation.of(cluster.simulation()).transportFactory().bind(options)));

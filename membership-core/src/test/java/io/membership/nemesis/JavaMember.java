@@ -33,10 +33,11 @@ public final class JavaMember {
 	public static void main(String[] arguments) throws IOException {
 		String name = arguments[0];
 		List<String> seeds = List.of(arguments).subList(2, arguments.length);
-		Cluster cluster = InternalCluster.create(
-				ClusterConfig.of(MemberlistConfig.lan(name).withSeeds((change) -> change.withAddresses(seeds)))
-					.withSnapshot((snapshot) -> snapshot.withPath(Path.of(arguments[1]))),
-				NettyTransportFactory.shared());
+		Cluster cluster = InternalCluster.create(ClusterConfig
+			.of(MemberlistConfig.lan(name)
+				.withEncryption((encryption) -> encryption.withRequired(false))
+				.withSeeds((change) -> change.withAddresses(seeds)))
+			.withSnapshot((snapshot) -> snapshot.withPath(Path.of(arguments[1]))), NettyTransportFactory.shared());
 		cluster.subscribe(JavaMember::print);
 		cluster.start();
 		AtomicInteger count = new AtomicInteger();

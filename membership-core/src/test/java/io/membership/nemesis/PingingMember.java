@@ -35,6 +35,7 @@ public final class PingingMember {
 		InetAddress advertised = InetAddress.getByName(arguments[2]);
 		Memberlist member = InternalMemberlist.create(
 				MemberlistConfig.lan(arguments[0])
+					.withEncryption((encryption) -> encryption.withRequired(false))
 					.withTransport((transport) -> transport.withPackets(PacketProtocol.valueOf(arguments[1])))
 					.withNetwork((network) -> network.withAdvertiseAddress(advertised)
 						.withAdvertisePort(7946)

@@ -24,4 +24,13 @@ public interface TransportFactory {
 		return Runtime.getRuntime().maxMemory();
 	}
 
+	/**
+	 * Returns whether the transports exist only in a simulation, where no host can reach
+	 * them.
+	 * @return whether the members need no key, whatever their addresses are
+	 */
+	default boolean isSimulated() {
+		return false;
+	}
+
 }

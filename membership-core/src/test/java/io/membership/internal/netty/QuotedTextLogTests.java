@@ -81,7 +81,9 @@ class QuotedTextLogTests {
 		SeedProvider provider = () -> {
 			throw new IOException("The registry cannot be read", new IOException(FORGERY));
 		};
-		try (Cluster member = createMember((config) -> config.withSeeds((seeds) -> seeds.withProvider(provider)))) {
+		try (Cluster member = createMember(
+				(config) -> config.withEncryption((encryption) -> encryption.withRequired(false))
+					.withSeeds((seeds) -> seeds.withProvider(provider)))) {
 			member.start();
 			await("the warning").until(() -> !this.log.messagesAt(Level.WARN).isEmpty());
 		}

@@ -251,6 +251,7 @@ class RuntimeContractTests {
 	private InternalCluster createCluster(TransportFactory factory) {
 		InetSocketAddress address = nextAddress();
 		return InternalCluster.create(ClusterConfig.of(MemberlistConfig.lan(Addresses.format(address))
+			.withEncryption((encryption) -> encryption.withRequired(false))
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()))),
 				GossipHooks.none(), factory);
 	}

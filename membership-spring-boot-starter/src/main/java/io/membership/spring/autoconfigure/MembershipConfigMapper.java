@@ -66,7 +66,7 @@ record MembershipConfigMapper(MembershipProperties properties) {
 	private NetworkConfig mapNetwork(NetworkConfig preset) {
 		MembershipProperties from = this.properties;
 		String advertise = from.advertiseAddress();
-		return preset.withBindAddress(valueOrDefault(resolveBindAddress(), preset.bindAddress()))
+		return preset.withBindAddress(resolveBindAddress())
 			.withBindPort(from.bindPort())
 			.withAdvertiseAddress(StringUtils.hasText(advertise)
 					? AddressProperty.resolveAdvertisable("advertise-address", advertise) : preset.advertiseAddress())
@@ -96,6 +96,7 @@ record MembershipConfigMapper(MembershipProperties properties) {
 	private EncryptionConfig mapEncryption(EncryptionConfig preset) {
 		EncryptionProperties from = this.properties.encryption();
 		return preset.withKeyring(EncryptionKeys.loadKeyring(from))
+			.withRequired(from.required())
 			.withVerifyIncoming(from.verifyIncoming())
 			.withVerifyOutgoing(from.verifyOutgoing());
 	}

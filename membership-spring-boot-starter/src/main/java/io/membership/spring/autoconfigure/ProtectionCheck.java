@@ -21,16 +21,14 @@ import org.springframework.util.StringUtils;
 record ProtectionCheck(MembershipProperties properties, Binder binder, Memberlist member) {
 
 	void verify() {
-		if (this.properties.encryption().required() && lacksKey()) {
-			throw new ConfigException("encryption.required", "it is true, but no key is configured.",
-					"Set membership.encryption.keys, or set membership.encryption.required=false.");
-		}
+		Boolean required = this.properties.encryption().required();
+		rejectIf("encryption.required", Boolean.TRUE.equals(required) && lacksKey());
 		rejectIf("encryption.keys", !this.properties.encryption().keys().isEmpty() && lacksKey());
 		rejectIf("encryption.keyring-file", this.properties.encryption().keyringFile() != null && lacksKey());
 		rejectIf("ssl.bundle", hasValue("ssl.bundle", false) && this.member.config().transport().tls() == null);
 		rejectIf("transport.cidrs-allowed", hasValue("transport.cidrs-allowed", false)
 				&& this.member.config().transport().cidrsAllowed().isEmpty());
-		if (this.binder.bind("membership.encryption.required", Boolean.class).orElseGet(() -> true)) {
+		if (!Boolean.FALSE.equals(required)) {
 			rejectEmpty("encryption.keys", this::lacksKey, EncryptionKeys.KEY_FORMAT_ADVICE);
 			BooleanSupplier plaintext = () -> lacksKey() && !this.member.isEncrypted();
 			rejectEmpty("ssl.bundle", plaintext, "Set it to the name of an SSL bundle.");

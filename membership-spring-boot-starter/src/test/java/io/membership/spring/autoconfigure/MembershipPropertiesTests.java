@@ -103,7 +103,7 @@ class MembershipPropertiesTests {
 		MemberlistConfig config = map(
 				Map.of("membership.bind-address", " ", "membership.advertise-address", "", "membership.join",
 						" , a:1 ,", "membership.transport.cidrs-allowed", "", "membership.cluster-name", ""));
-		assertThat(config.network().bindAddress().isAnyLocalAddress()).isTrue();
+		assertThat(config.network().bindAddress()).isNull();
 		assertThat(config.network().advertiseAddress()).isNull();
 		assertThat(config.seeds().addresses()).containsExactly("a:1");
 		assertThat(config.transport().cidrsAllowed()).isEmpty();
@@ -167,6 +167,7 @@ class MembershipPropertiesTests {
 		properties.put("membership.metadata", "größe");
 		properties.put("membership.versions.gossip", "3");
 		properties.put("membership.encryption.keys", "MDEyMzQ1Njc4OWFiY2RlZg==,ZmVkY2JhOTg3NjU0MzIxMA==");
+		properties.put("membership.encryption.required", "true");
 		properties.put("membership.encryption.verify-incoming", "false");
 		properties.put("membership.encryption.verify-outgoing", "false");
 		properties.put("membership.transport.compression", "false");

@@ -46,7 +46,9 @@ class SeveralAddressesTests {
 				}
 				log.messages().forEach(System.out::println);
 			}
-			try (Memberlist member = Memberlist.create(MemberlistConfig.lan("a"), Delegates.none())) {
+			try (Memberlist member = Memberlist.create(
+					MemberlistConfig.lan("a").withEncryption((encryption) -> encryption.withRequired(false)),
+					Delegates.none())) {
 				member.start();
 				System.out.println("advertised: " + member.localMember().address().getAddress().getHostAddress());
 			}

@@ -90,7 +90,7 @@ class ClusterIntegrationTests {
 	@Test
 	void unreachableSeedsDoNotFailStartup() {
 		ConfigurableApplicationContext alone = this.applications.start("alone",
-				"membership.join=127.0.0.1:1,no.such.host.invalid");
+				"membership.join=127.0.0.1:1,no.such.host.invalid", "membership.encryption.required=false");
 		assertThat(alone.getBean(Memberlist.class).isRunning()).isTrue();
 	}
 

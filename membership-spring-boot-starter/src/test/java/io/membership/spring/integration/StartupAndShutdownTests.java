@@ -67,7 +67,7 @@ class StartupAndShutdownTests {
 	void aRunnerSeesThePeersOfASlowSeedProvider() {
 		Thread main = Thread.currentThread();
 		CompletableFuture<List<ClusterMember>> seen = new CompletableFuture<>();
-		start("self", "", (context) -> {
+		start("self", "membership.encryption.required=false", (context) -> {
 			context.registerBean(SeedProvider.class, () -> () -> {
 				await("the wait").until(() -> seen.isDone() || isIn(main, "awaitJoin"));
 				return List.of(this.seed);

@@ -66,8 +66,8 @@ class RestartStormTests {
 					"--spring.main.banner-mode=off", "--spring.application.name=demo",
 					"--management.endpoint.health.probes.enabled=true",
 					"--management.endpoint.health.group.naive.include=allMembers",
-					"--membership.bind-address=10.20.30." + i, "--membership.snapshot.path=" + snapshot(i),
-					"--membership.join=10.20.30.1,10.20.30.2,10.20.30.3"));
+					"--membership.encryption.required=false", "--membership.bind-address=10.20.30." + i,
+					"--membership.snapshot.path=" + snapshot(i), "--membership.join=10.20.30.1,10.20.30.2,10.20.30.3"));
 			this.applications.add(host.start(this.folder.resolve(host + ".log"), command));
 		}
 		eventually(() -> assertThat(this.applications).allSatisfy(

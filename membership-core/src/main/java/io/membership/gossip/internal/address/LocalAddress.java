@@ -8,7 +8,6 @@ import java.util.Collection;
 import java.util.function.Supplier;
 
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.NetworkConfig;
 import io.membership.internal.runtime.HostNetwork;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +30,9 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 	 * @param network the network of this machine
 	 * @param seeds finds the addresses of seeds; called only if the choice depends on it
 	 */
-	public static LocalAddress choose(NetworkConfig config, InetSocketAddress bound, HostNetwork network,
+	public static LocalAddress choose(MemberlistConfig config, InetSocketAddress bound, HostNetwork network,
 			Supplier<? extends Collection<InetSocketAddress>> seeds) throws UnknownHostException {
-		InetAddress address = config.advertiseAddress();
+		InetAddress address = config.network().advertiseAddress();
 		String reason = "advertise-address";
 		if (address == null) {
 			address = bound.getAddress();
@@ -44,7 +43,10 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 				reason = choice.reason();
 			}
 		}
-		int port = (config.advertisePort() != 0) ? config.advertisePort() : bound.getPort();
+		if (Exposure.isConfined(config)) {
+			reason = "loopback only, because it has no encryption key or TLS";
+		}
+		int port = (config.network().advertisePort() != 0) ? config.network().advertisePort() : bound.getPort();
 		// Drop the host name that the address may have been resolved from.
 		InetAddress unnamed = InetAddress.getByAddress(address.getAddress());
 		return new LocalAddress(new InetSocketAddress(unnamed, port), bound, reason, network);

@@ -41,8 +41,8 @@ public abstract class DefaultMemberlistConfig implements MemberlistConfig {
 	public void check() {
 		checkIdentity();
 		SettingRules.requireBetween("events.queue-capacity", eventQueueCapacity(), 16, 100_000_000);
-		SettingRules.check(network(), seeds(), gossip(), probe(), suspicion(), pushPull(), transport(), members(),
-				versions(), limits());
+		SettingRules.check(network(), seeds(), encryption(), gossip(), probe(), suspicion(), pushPull(), transport(),
+				members(), versions(), limits());
 	}
 
 	private void checkIdentity() {

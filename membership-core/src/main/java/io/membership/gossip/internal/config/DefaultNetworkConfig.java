@@ -2,9 +2,7 @@ package io.membership.gossip.internal.config;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.util.Objects;
 
-import io.membership.Addresses;
 import io.membership.ConfigException;
 import io.membership.gossip.NetworkConfig;
 import io.membership.internal.SettingRules;
@@ -17,11 +15,7 @@ public abstract class DefaultNetworkConfig implements NetworkConfig, SettingRule
 	public static final int DEFAULT_PORT = 7946;
 
 	public static NetworkConfig defaults() {
-		return ImmutableNetworkConfig.builder()
-			.bindAddress(Objects.requireNonNull(Addresses.literal("::")))
-			.bindPort(DEFAULT_PORT)
-			.advertisePort(0)
-			.build();
+		return ImmutableNetworkConfig.builder().bindPort(DEFAULT_PORT).advertisePort(0).build();
 	}
 
 	@Override
@@ -29,10 +23,11 @@ public abstract class DefaultNetworkConfig implements NetworkConfig, SettingRule
 		SettingRules.requireBetween("bind-port", bindPort(), 0, 65535);
 		SettingRules.requireBetween("advertise-port", advertisePort(), 0, 65535);
 		InetAddress advertised = advertiseAddress();
-		if (advertised != null && !canReceiveAt(bindAddress(), advertised)) {
+		InetAddress bound = bindAddress();
+		if (bound != null && advertised != null && !canReceiveAt(bound, advertised)) {
 			throw new ConfigException("advertise-address",
 					advertised.getHostAddress() + " is " + addressFamilyName(advertised) + ", but bind-address "
-							+ bindAddress().getHostAddress() + " takes only " + addressFamilyName(bindAddress()) + ".",
+							+ bound.getHostAddress() + " takes only " + addressFamilyName(bound) + ".",
 					"Use addresses of one family, or remove bind-address to take both.");
 		}
 	}

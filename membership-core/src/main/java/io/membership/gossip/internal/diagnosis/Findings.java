@@ -18,6 +18,7 @@ import io.membership.PacketProtocol;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.JoinAddress;
+import io.membership.gossip.internal.address.Exposure;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.advice.CertificateAdvice;
@@ -123,6 +124,12 @@ public final class Findings {
 		if (this.context.addressStatus().isUnreachable()) {
 			addSelfUnreachable();
 		}
+		if (this.alone && Exposure.isConfined(this.context.config())) {
+			add(Rank.RESTRICTION,
+					"Members on other hosts cannot join this one: it has no encryption key or TLS, so it listens only on "
+							+ Addresses.format(this.localAddress.bound()) + ".",
+					Exposure.ADVICE);
+		}
 		if (seeds.isEmpty() && this.context.config().seeds().isEmpty() && this.alone) {
 			add(Rank.SYMPTOM, "No member to join is configured.",
 					"Set membership.join to the address of another member.");
@@ -147,7 +154,8 @@ public final class Findings {
 		String address = Addresses.format(target.address);
 		if (!this.localAddress.canSendTo(target.address)) {
 			add(Rank.CAUSE, address + " is an IPv6 address, but this member is bound to IPv4.",
-					"Remove membership.bind-address, or join by IPv4 addresses.");
+					Exposure.isConfined(this.context.config()) ? "Join by IPv4 addresses, or only by IPv6 addresses."
+							: "Remove membership.bind-address, or join by IPv4 addresses.");
 		}
 		if (this.localAddress.advertised().getAddress().isLoopbackAddress()
 				&& !target.address.getAddress().isLoopbackAddress()) {
@@ -347,7 +355,10 @@ public final class Findings {
 		SYMPTOM,
 
 		/** The health of this process. */
-		LOCAL_HEALTH
+		LOCAL_HEALTH,
+
+		/** A restriction that is often intended. */
+		RESTRICTION
 
 	}
 

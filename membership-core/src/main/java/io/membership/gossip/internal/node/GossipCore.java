@@ -1,7 +1,6 @@
 package io.membership.gossip.internal.node;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -15,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.membership.Addresses;
+import io.membership.ConfigException;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.gossip.Delegates;
@@ -27,6 +27,7 @@ import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.gossip.internal.address.Exposure;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.config.DefaultMemberlistConfig;
 import io.membership.gossip.internal.delegate.Notice;
@@ -34,7 +35,6 @@ import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.internal.runtime.Futures;
-import io.membership.internal.runtime.HostNetwork;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.Mailbox;
 import io.membership.internal.runtime.MailboxMetrics;
@@ -129,7 +129,8 @@ public final class GossipCore {
 	 */
 	public GossipCore(MemberlistConfig config, Delegates delegates, @Nullable ProtocolLayer layer,
 			TransportFactory transportFactory, JoinAddress.Resolver resolver) {
-		this.config = config;
+		this.config = transportFactory.isSimulated()
+				? config.withEncryption((encryption) -> encryption.withRequired(false)) : config;
 		this.delegates = delegates;
 		this.layer = layer;
 		this.transportFactory = transportFactory;
@@ -148,10 +149,12 @@ public final class GossipCore {
 	/**
 	 * Binds the sockets and starts the protocol.
 	 * @throws IOException if the address cannot be bound; the start can then be retried
+	 * @throws ConfigException if the member needs a key for its addresses or seeds
 	 * @throws IllegalStateException if the member is running or still shutting down, or
 	 * if the protocol could not be started
 	 */
 	public void start() throws IOException {
+		Exposure.check(this.config);
 		Run started = new Run();
 		if (!this.currentRun.compareAndSet(null, started)) {
 			throw new IllegalStateException("Member '" + this.config.name()
@@ -245,8 +248,8 @@ public final class GossipCore {
 	private void startOnTransport(Run run, DetachableTransport transport, byte @Nullable [] provided)
 			throws UnknownHostException {
 		SeedResolver seeds = new SeedResolver(this.config, this.resolver, transport.runtime().blockingExecutor());
-		LocalAddress local = LocalAddress.choose(this.config.network(), transport.boundAddress(),
-				transport.hostNetwork(), seeds::resolveAtStartup);
+		LocalAddress local = LocalAddress.choose(this.config, transport.boundAddress(), transport.hostNetwork(),
+				seeds::resolveAtStartup);
 		MemoryBudget memory = createMemoryBudget(this.config, this.transportFactory);
 		this.metrics.setMemoryBudget(memory);
 		GossipParts started = new GossipParts(this.config, memory, local, transport, this.delegates, this.layer,
@@ -438,7 +441,7 @@ public final class GossipCore {
 	}
 
 	private TransportOptions transportOptions(int port) {
-		InetSocketAddress bind = new InetSocketAddress(this.config.network().bindAddress(), port);
+		InetSocketAddress bind = new InetSocketAddress(Exposure.bindAddress(this.config), port);
 		TransportOptions defaults = TransportOptions.of(bind, this.config.transport().tcpTimeout());
 		return new TransportOptions(bind, this.config.transport().tcpTimeout(), defaults.maxFrameBytes(),
 				this.config.transport().maxInboundStreams(), this.config.transport().maxInboundStreamsPerAddress(),
@@ -455,14 +458,9 @@ public final class GossipCore {
 		}
 	}
 
-	/** A simulated member has no host network and cannot be reached from outside. */
 	private boolean isReachableFromOtherHosts(LocalAddress local) {
-		if (local.network() == HostNetwork.NONE) {
-			return false;
-		}
-		InetAddress advertised = local.advertised().getAddress();
-		return !this.config.network().bindAddress().isLoopbackAddress()
-				|| (advertised != null && !advertised.isLoopbackAddress());
+		return !this.transportFactory.isSimulated() && !(local.bound().getAddress().isLoopbackAddress()
+				&& local.advertised().getAddress().isLoopbackAddress());
 	}
 
 }

@@ -20,6 +20,7 @@ import io.membership.gossip.JoinResult;
 import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.address.AddressRules;
+import io.membership.gossip.internal.address.Exposure;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.advice.ForeignAgents;
 import io.membership.gossip.internal.advice.RefusalAdvice;
@@ -228,6 +229,13 @@ public final class Joiner {
 	 * @param name the name that the node must have, or {@link #ANY_NODE_NAME}
 	 */
 	void verifyNameAndJoin(InetSocketAddress address, String name, JoinRun run) {
+		if (Exposure.isConfined(this.context.config()) && !address.getAddress().isLoopbackAddress()) {
+			run.onExchangeFailed(address,
+					"this member has no encryption key or TLS, so it stays on the loopback interface. "
+							+ Exposure.ADVICE,
+					false);
+			return;
+		}
 		if (name.equals(ANY_NODE_NAME)) {
 			startPushPull(address, run);
 			return;

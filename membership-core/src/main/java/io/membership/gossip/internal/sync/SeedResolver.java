@@ -20,6 +20,7 @@ import io.membership.Addresses;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedProvider;
 import io.membership.gossip.internal.JoinAddress;
+import io.membership.gossip.internal.address.Exposure;
 import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.LimitedExecutor;
 import org.jspecify.annotations.Nullable;
@@ -98,12 +99,24 @@ public final class SeedResolver {
 
 	private Lookup lookUpHost(String seed, JoinAddress address) {
 		try {
-			return new Lookup(seed, address.resolve(this.resolver), null);
+			return new Lookup(seed, preferReachable(address.resolve(this.resolver)), null);
 		}
 		catch (UnknownHostException | RuntimeException ex) {
 			logger.debug("A seed cannot be resolved", ex);
 			return new Lookup(seed, List.of(), "the host name is unknown");
 		}
+	}
+
+	/**
+	 * Omits the addresses that a loopback socket cannot reach if the name also has one
+	 * that it can, as {@code localhost} has in both families.
+	 */
+	private List<InetSocketAddress> preferReachable(List<InetSocketAddress> addresses) {
+		InetAddress bound = Exposure.bindAddress(this.config);
+		List<InetSocketAddress> sameFamily = addresses.stream()
+			.filter((address) -> address.getAddress().getClass() == bound.getClass())
+			.toList();
+		return (bound.isLoopbackAddress() && !sameFamily.isEmpty()) ? sameFamily : addresses;
 	}
 
 	/** Resolves seeds; the results are in the same order. */

@@ -7,6 +7,7 @@ import java.util.List;
 
 import io.membership.ConfigException;
 import io.membership.gossip.FakeNetwork;
+import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.config.DefaultNetworkConfig;
 import io.membership.internal.SettingRules;
@@ -57,8 +58,11 @@ class LocalAddressTests {
 	}
 
 	private static LocalAddress choose(NetworkConfig config, String bound) throws UnknownHostException {
-		return LocalAddress.choose(config, new InetSocketAddress(bound, 7946),
-				new FakeNetwork().link("eth0", 2, "10.20.30.1"), List::of);
+		return LocalAddress.choose(
+				MemberlistConfig.lan("a")
+					.withNetwork((defaults) -> config)
+					.withEncryption((encryption) -> encryption.withRequired(false)),
+				new InetSocketAddress(bound, 7946), new FakeNetwork().link("eth0", 2, "10.20.30.1"), List::of);
 	}
 
 	private static InetAddress ip(String text) throws UnknownHostException {

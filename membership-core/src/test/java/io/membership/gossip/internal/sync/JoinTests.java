@@ -307,6 +307,7 @@ class JoinTests {
 	private InternalMemberlist startWithDnsRecord(InetAddress[] record) throws IOException {
 		InetAddress own = this.cluster.simulation().nextAddress().getAddress();
 		MemberlistConfig config = MemberlistConfig.lan("a")
+			.withEncryption((encryption) -> encryption.withRequired(false))
 			.withNetwork((network) -> network.withBindAddress(own))
 			.withTransport((transport) -> transport.withTcpTimeout(Duration.ofSeconds(3)));
 		GossipCore core = new GossipCore(config, Delegates.none(), null,

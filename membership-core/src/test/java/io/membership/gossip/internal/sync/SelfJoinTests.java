@@ -21,7 +21,6 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.gossip.internal.config.DefaultNetworkConfig;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -90,7 +89,8 @@ class SelfJoinTests {
 	void anotherAddressOfThisMachineIsRecognizedAsTheMemberItself() throws IOException {
 		try (NettyTransportFactory transports = new NettyTransportFactory()) {
 			MemberlistConfig config = Memberlists.onLoopback("alone")
-				.withNetwork((network) -> network.withBindAddress(DefaultNetworkConfig.defaults().bindAddress()));
+				.withEncryption((encryption) -> encryption.withRequired(false))
+				.withNetwork((network) -> network.withBindAddress(null));
 			try (Memberlist alone = InternalMemberlist.create(config, Delegates.none(), transports)) {
 				alone.start();
 				int port = alone.localMember().address().getPort();

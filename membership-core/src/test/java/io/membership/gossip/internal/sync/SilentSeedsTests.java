@@ -138,6 +138,7 @@ class SilentSeedsTests {
 
 	private static MemberlistConfig loopback(String name) {
 		return MemberlistConfig.lan(name)
+			.withEncryption((encryption) -> encryption.withRequired(false))
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
 	}
 

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 
 import io.membership.Addresses;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.address.Exposure;
 
 /** Thrown if the member cannot be started because its address or port cannot be bound. */
 public final class MembershipStartException extends RuntimeException {
@@ -17,9 +18,9 @@ public final class MembershipStartException extends RuntimeException {
 
 	public MembershipStartException(MemberlistConfig config, boolean usedByThisJvm, IOException cause) {
 		super("The cluster member cannot bind UDP and TCP to "
-				+ Addresses.format(new InetSocketAddress(config.network().bindAddress(), config.network().bindPort()))
+				+ Addresses.format(new InetSocketAddress(Exposure.bindAddress(config), config.network().bindPort()))
 				+ ": " + cause.getMessage(), cause);
-		this.address = config.network().bindAddress().getHostAddress();
+		this.address = Exposure.bindAddress(config).getHostAddress();
 		this.port = config.network().bindPort();
 		this.usedByThisJvm = usedByThisJvm;
 	}

@@ -33,8 +33,9 @@ final class JdbcMembers implements AutoCloseable {
 		TestPropertyValues
 			.of("membership.node-name=member-" + this.contexts.size(), "membership.bind-address=127.0.0.1",
 					"membership.bind-port=0", "membership.profile=local", "membership.leave.on-shutdown=false",
-					"membership.seeds.jdbc.enabled=true", "membership.seeds.retry.initial-delay=100ms",
-					"membership.seeds.retry.max-delay=500ms", "membership.seeds.retry.interval=500ms")
+					"membership.seeds.jdbc.enabled=true", "membership.encryption.required=false",
+					"membership.seeds.retry.initial-delay=100ms", "membership.seeds.retry.max-delay=500ms",
+					"membership.seeds.retry.interval=500ms")
 			.and(properties)
 			.applyTo(context);
 		context.register(MembershipAutoConfiguration.class);

@@ -137,7 +137,7 @@ class MembershipLifecycleTests {
 			.withMessageContaining("Address already in use")
 			.satisfies((ex) -> {
 				assertThat(ex.port()).isEqualTo(7946);
-				assertThat(ex.address()).matches("0.0.0.0|0:0:0:0:0:0:0:0");
+				assertThat(ex.address()).isEqualTo("127.0.0.1");
 			});
 	}
 

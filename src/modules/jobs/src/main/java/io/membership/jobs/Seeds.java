@@ -2,10 +2,9 @@ package io.membership.jobs;
 
 import java.net.InetAddress;
 
-import io.membership.Addresses;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.JoinAddress;
+import io.membership.gossip.internal.address.Exposure;
 
 /** Decides whether a starting member has a reason to wait for other members. */
 final class Seeds {
@@ -20,15 +19,15 @@ final class Seeds {
 	 */
 	static boolean mayListOtherMembers(MemberlistConfig config) {
 		return config.seeds().provider() != null
-				|| !config.seeds().addresses().stream().allMatch((seed) -> isOwnLoopback(seed, config.network()));
+				|| !config.seeds().addresses().stream().allMatch((seed) -> isOwnLoopback(seed, config));
 	}
 
-	private static boolean isOwnLoopback(String seed, NetworkConfig network) {
-		JoinAddress address = JoinAddress.parse(seed, network.bindPort());
-		InetAddress host = "localhost".equalsIgnoreCase(address.host()) ? InetAddress.getLoopbackAddress()
-				: Addresses.literal(address.host());
-		return host != null && host.isLoopbackAddress() && address.port() == network.bindPort()
-				&& (network.bindAddress().isAnyLocalAddress() || network.bindAddress().equals(host));
+	private static boolean isOwnLoopback(String seed, MemberlistConfig config) {
+		InetAddress host = Exposure.loopbackAddressOf(seed);
+		InetAddress bound = Exposure.bindAddress(config);
+		int port = config.network().bindPort();
+		return host != null && JoinAddress.parse(seed, port).port() == port
+				&& (bound.isAnyLocalAddress() || bound.equals(host));
 	}
 
 }

@@ -111,11 +111,17 @@ final class DefaultSimulation implements InternalSimulation {
 
 	@Override
 	public TransportFactory transportFactory() {
-		return this.transportDecorator.apply(new TransportFactory() {
+		TransportFactory decorated = this.transportDecorator.apply(this::bind);
+		return new TransportFactory() {
 
 			@Override
 			public Transport bind(TransportOptions options) throws IOException {
-				return DefaultSimulation.this.bind(options);
+				return decorated.bind(options);
+			}
+
+			@Override
+			public boolean isSimulated() {
+				return true;
 			}
 
 			@Override
@@ -123,7 +129,7 @@ final class DefaultSimulation implements InternalSimulation {
 				return SIMULATED_HEAP_BYTES;
 			}
 
-		});
+		};
 	}
 
 	@Override

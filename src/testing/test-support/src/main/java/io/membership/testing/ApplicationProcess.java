@@ -83,6 +83,8 @@ public class ApplicationProcess extends MemberProcess {
 		all.put("spring.main.banner-mode", "off");
 		all.put("membership.bind-address", "127.0.0.1");
 		all.put("membership.bind-port", port());
+		// Many tests have seed providers, or hosts in network namespaces
+		all.put("membership.encryption.required", false);
 		all.putAll(resolveSuppliers(properties()));
 		List<String> command = JavaCommand.ofApplication(this.classPath);
 		command.addAll(0, launcher());

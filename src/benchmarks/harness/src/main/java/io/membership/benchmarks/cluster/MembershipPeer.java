@@ -53,8 +53,8 @@ final class MembershipPeer implements Peer {
 
 	private MemberlistConfig preset(String name) {
 		return switch (this.options.config) {
-			case "lan" -> MemberlistConfig.lan(name);
-			case "local" -> MemberlistConfig.local(name);
+			case "lan" -> MemberlistConfig.lan(name).withEncryption((encryption) -> encryption.withRequired(false));
+			case "local" -> MemberlistConfig.local(name).withEncryption((encryption) -> encryption.withRequired(false));
 			default -> throw new IllegalArgumentException("Unknown preset: " + this.options.config);
 		};
 	}

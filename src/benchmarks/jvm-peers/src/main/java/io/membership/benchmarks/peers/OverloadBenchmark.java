@@ -100,8 +100,8 @@ public final class OverloadBenchmark {
 	private static ClusterTemplate start(String name, int index, String address) {
 		List<String> options = new ArrayList<>(List.of("--spring.main.banner-mode=off", "--logging.level.root=warn",
 				"--spring.main.web-application-type=none", "--membership.node-name=" + name,
-				"--membership.bind-address=0.0.0.0", "--membership.advertise-address=" + address,
-				"--membership.bind-port=" + TcpPeer.port(index),
+				"--membership.encryption.required=false", "--membership.bind-address=0.0.0.0",
+				"--membership.advertise-address=" + address, "--membership.bind-port=" + TcpPeer.port(index),
 				"--membership.join=" + address + ":" + TcpPeer.port(0)));
 		if ("1".equals(System.getenv("TLS"))) {
 			String bundle = "--spring.ssl.bundle.pem.members.";

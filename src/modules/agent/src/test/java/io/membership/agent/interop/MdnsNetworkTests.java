@@ -36,7 +36,8 @@ class MdnsNetworkTests {
 	private TestProcess start(VirtualNetwork network, String name, String address) {
 		List<String> command = JavaCommand.ofApplication();
 		command.addAll(List.of(InteropApplication.class.getName(), "--spring.main.web-application-type=none",
-				"--membership.node-name=" + name, "--membership.seeds.mdns=demo", "--membership.wait-for-join=2m",
+				"--membership.node-name=" + name, "--membership.seeds.mdns=demo",
+				"--membership.encryption.required=false", "--membership.wait-for-join=2m",
 				"--membership.fail-fast=true", "--spring.main.keep-alive=true"));
 		return network.addHost(name).connect("eth0", "lan", address).start(this.folder.resolve(name + ".log"), command);
 	}

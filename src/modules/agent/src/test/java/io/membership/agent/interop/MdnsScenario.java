@@ -94,6 +94,7 @@ final class MdnsScenario {
 	private Cluster cluster(String name, MdnsDiscovery seeds) throws IOException {
 		InetAddress loopback = InetAddress.getByName("127.0.0.1");
 		MemberlistConfig gossip = MemberlistConfig.local(name)
+			.withEncryption((encryption) -> encryption.withRequired(false))
 			.withNetwork((network) -> network.withBindAddress(loopback).withBindPort(0))
 			.withSeeds(
 					(join) -> join.withProvider(seeds).withRetry((retry) -> retry.withMaxDelay(Duration.ofSeconds(5))));

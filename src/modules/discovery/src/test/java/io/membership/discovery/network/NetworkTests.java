@@ -212,6 +212,7 @@ class NetworkTests {
 		List<String> command = JavaCommand.ofApplication();
 		command.addAll(List.of(NetworkApplication.class.getName(), "--spring.main.banner-mode=off",
 				"--spring.application.name=demo"));
+		command.add("--membership.encryption.required=false");
 		command.add("--membership.seeds.retry.enabled=" + this.furtherAttempts);
 		if (join.length > 0) {
 			command.add("--membership.join=" + String.join(",", join));

@@ -4,8 +4,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 
+import io.membership.Keyring;
 import io.membership.gossip.MemberlistConfig;
 
 /**
@@ -25,7 +27,8 @@ record Options(String name, String bindAddress, int port, Duration greetingInter
 			  --bind      address to bind to; 127.0.0.1 reaches members on this machine only
 			  --port      port for UDP and TCP, 7946 by default; 0 takes a free one
 			  --interval  seconds between two greetings, 5 by default
-			  HOST:PORT   members to join, written in Java or in Go""";
+			  HOST:PORT   members to join, written in Java or in Go
+			To reach other machines, set the environment variable GOSSIP_KEY to the cluster's key in Base64.""";
 
 	/**
 	 * Reads the arguments.
@@ -74,7 +77,10 @@ record Options(String name, String bindAddress, int port, Duration greetingInter
 	/** Returns memberlist's settings for a local network, with these options. */
 	MemberlistConfig toMemberlistConfig() throws UnknownHostException {
 		InetAddress address = InetAddress.getByName(this.bindAddress);
+		String key = System.getenv("GOSSIP_KEY");
+		Keyring keys = (key != null) ? Keyring.of(List.of(Base64.getDecoder().decode(key.strip()))) : Keyring.empty();
 		return MemberlistConfig.lan(this.name)
+			.withEncryption((encryption) -> encryption.withKeyring(keys))
 			.withNetwork((network) -> network.withBindAddress(address).withBindPort(this.port))
 			.withSeeds((seeds) -> seeds.withAddresses(this.seeds));
 	}

@@ -37,7 +37,7 @@ class SeedDatabaseExampleTests {
 		try (URLClassLoader loader = DocumentExamples.load(classes, "SeedDatabase")) {
 			ApplicationContext context = this.applications.withSources(loader.loadClass("SeedDatabase"))
 				.start("a", "spring.datasource.url=jdbc:h2:mem:orders", "app.seeds.jdbc-url=jdbc:h2:mem:seeds",
-						"membership.seeds.jdbc.enabled=true");
+						"membership.seeds.jdbc.enabled=true", "membership.encryption.required=false");
 			assertThat(context.getBean(JdbcTemplate.class).queryForObject("SELECT DATABASE()", String.class))
 				.isEqualTo("ORDERS");
 			JdbcTemplate seeds = new JdbcTemplate(context.getBean("membershipDataSource", DataSource.class));
