@@ -111,7 +111,7 @@ public final class Coordination {
 	}
 
 	/**
-	 * Returns the jobs for which this member is a candidate.
+	 * Returns the jobs that this member has registered.
 	 * @return the jobs, sorted by key
 	 */
 	public List<Job> jobs() {

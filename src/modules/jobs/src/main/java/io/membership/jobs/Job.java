@@ -27,6 +27,8 @@ public final class Job {
 
 	private final AtomicInteger openRuns = new AtomicInteger();
 
+	private volatile boolean candidate = true;
+
 	Job(String key, Supplier<@Nullable Poller> poller) {
 		this.key = key;
 		this.poller = poller;
@@ -46,7 +48,21 @@ public final class Job {
 	 */
 	public Optional<ClusterMember> owner() {
 		Poller current = this.poller.get();
-		return (current != null) ? current.owner(this.key) : Optional.empty();
+		return (current != null) ? current.owner(this) : Optional.empty();
+	}
+
+	/**
+	 * Sets whether this member is a candidate for the job, as it is initially. If it is
+	 * not, it starts no runs, and the job moves to another member when the open runs have
+	 * ended.
+	 * @param candidate whether this member can run the job
+	 */
+	public void setCandidate(boolean candidate) {
+		this.candidate = candidate;
+	}
+
+	boolean isCandidate() {
+		return this.candidate;
 	}
 
 	/**
@@ -56,7 +72,7 @@ public final class Job {
 	 */
 	public Optional<Run> tryStart() {
 		Poller current = this.poller.get();
-		if (current == null || !current.mayStartJob(this.key)) {
+		if (current == null || !this.candidate || !current.mayStartJob(this)) {
 			return Optional.empty();
 		}
 		if (this.openRuns.getAndIncrement() == 0) {

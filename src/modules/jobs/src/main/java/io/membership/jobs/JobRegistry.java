@@ -1,5 +1,6 @@
 package io.membership.jobs;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -14,6 +15,11 @@ final class JobRegistry {
 	final LastRuns lastRuns = new LastRuns();
 
 	private volatile boolean needsMemberReports;
+
+	/** Returns the jobs that this member can run, or is still running. */
+	List<Job> jobsToReport() {
+		return this.jobs.values().stream().filter((job) -> job.isCandidate() || job.isRunning()).toList();
+	}
 
 	/**
 	 * Returns whether the application has used jobs, owners or last runs. Until then, the

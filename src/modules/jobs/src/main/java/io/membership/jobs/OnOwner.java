@@ -8,10 +8,11 @@ import java.lang.annotation.Target;
 
 /**
  * Restricts a scheduled method to the member that owns a key; on other members, calls do
- * nothing. The owner is chosen among the members that have a method with this key, in any
- * application, so include the application's name in the key. Use it for scheduled methods
- * that only one instance of an application should run: <pre class="code">
- * &#64;OnOwner("orders-billing") &#64;Scheduled(cron = "0 0 2 * * *") void bill()
+ * nothing. The owner is chosen among the members that have a method with this key and the
+ * same {@code membership.jobs.scope}, which defaults to the application's name. Use it
+ * for scheduled methods that only one instance of an application should run:
+ * <pre class="code">
+ * &#64;OnOwner("billing") &#64;Scheduled(cron = "0 0 2 * * *") void bill()
  * </pre> The method must return {@code void}, and neither it nor its class may be final.
  * It must not be private or static. Each of its {@code @Scheduled} annotations must have
  * a cron expression, a fixed rate, or a fixed delay. Startup fails for any other method,

@@ -1,5 +1,6 @@
 package io.membership.jobs.autoconfigure;
 
+import io.membership.jobs.internal.properties.JobsProperties;
 import io.membership.jobs.internal.properties.QuorumProperties;
 import io.membership.spring.internal.context.NeverRefreshable;
 
@@ -8,14 +9,15 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * Excludes {@link QuorumProperties} from Spring Cloud's refresh, which cannot rebind a
+ * Excludes this module's properties from Spring Cloud's refresh, which cannot rebind a
  * record.
  */
 final class NeverRefreshableEnvironmentPostProcessor implements EnvironmentPostProcessor {
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-		NeverRefreshable.addClasses(environment, application.getClassLoader(), QuorumProperties.class.getName());
+		NeverRefreshable.addClasses(environment, application.getClassLoader(),
+				JobsProperties.class.getName() + "," + QuorumProperties.class.getName());
 	}
 
 }

@@ -59,6 +59,7 @@ final class Instance {
 				"billing");
 		guard.afterSingletonsInstantiated();
 		guard.configureTasks(new ScheduledTaskRegistrar());
+		guard.onTasksScheduled();
 		List.of(new ClusterMeters(node, Tags.empty()),
 				new TopicMeters(InternalChannels.of(Channels.of(member.cluster())).metrics(), Tags.empty()),
 				new JobMeters(this.coordination.quorum(), guard, Tags.empty()))

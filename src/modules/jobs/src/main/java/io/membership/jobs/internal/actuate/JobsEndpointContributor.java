@@ -44,9 +44,9 @@ public final class JobsEndpointContributor implements ClusterEndpointContributor
 	}
 
 	/**
-	 * A job for which the local member is a candidate.
+	 * A job of the local member.
 	 *
-	 * @param key its name
+	 * @param key its name, including the scope
 	 * @param owner the member that runs it; absent without a quorum and during a failover
 	 */
 	public record JobDescriptor(String key, @Nullable String owner) {

@@ -126,7 +126,7 @@ final class Guard implements MethodInterceptor {
 		this.runtime.get().coordination().lastRun(keyOf(method));
 	}
 
-	/** Returns the job of a method, and makes this member a candidate for it. */
+	/** Returns the job of a method. A new job has no candidacy until it is scheduled. */
 	GuardedJob getOrRegisterJob(Method method) {
 		GuardedJob job = this.jobsByKey.get(keyOf(method));
 		return (job != null) ? job : registerJob(method, new GuardedJob(keyOf(method), this.runtime.get()));
@@ -137,6 +137,7 @@ final class Guard implements MethodInterceptor {
 		GuardedJob job = this.jobsByKey.get(keyOf(method));
 		if (job == null) {
 			job = created;
+			job.setScheduled(false);
 			if (this.draining) {
 				job.drain().join();
 			}
@@ -151,6 +152,14 @@ final class Guard implements MethodInterceptor {
 			this.ownershipWatcher = watcher;
 		}
 		return job;
+	}
+
+	/** Sets whether the job of a method is scheduled, if it has been registered. */
+	void setScheduled(Method method, boolean scheduled) {
+		GuardedJob job = this.jobsByKey.get(keyOf(method));
+		if (job != null) {
+			job.setScheduled(scheduled);
+		}
 	}
 
 	synchronized void addJobObserver(Consumer<GuardedJob> observer) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.membership.jobs.OnOwner;
 import io.membership.jobs.internal.JobsRuntime;
+import io.membership.jobs.internal.properties.JobsProperties;
 import io.membership.spring.internal.handler.HandlerMethods;
 import io.membership.spring.internal.handler.InvalidHandlerMethodException;
 import io.membership.spring.internal.handler.SuspendingFunctions;
@@ -28,9 +29,11 @@ import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvis
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -39,6 +42,7 @@ import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.AsyncAnnotationAdvisor;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
@@ -51,17 +55,19 @@ import org.springframework.util.StringValueResolver;
 /**
  * Proxies beans so that their {@link OnOwner} methods run only on the owner, and rejects
  * methods that a proxy cannot guard. The guard runs inside {@code @Async} and outside
- * {@code @Transactional}, so ownership covers the actual work and its commit. On
- * shutdown, it waits for running calls before the member leaves.
+ * {@code @Transactional}, so ownership covers the actual work and its commit. When the
+ * context stops or pauses, it waits for running calls and hands the jobs over.
  */
 public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
-		implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
+		implements DestructionAwareBeanPostProcessor, SmartInitializingSingleton, SmartLifecycle, DisposableBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(GuardPostProcessor.class);
 
 	private static final int UNPROXYABLE_MODIFIERS = Modifier.FINAL | Modifier.PRIVATE | Modifier.STATIC;
 
 	private static final String KOTLIN_OPEN_HINT = "Declare the class and the function open, and not private.";
+
+	private static final String SCHEDULING_BEAN = TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME;
 
 	private final ApplicationContext context;
 
@@ -70,6 +76,12 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 
 	/** Whether Spring has a task for each scheduled method of a singleton. */
 	private final Map<Method, BooleanSupplier> taskChecks = new ConcurrentHashMap<>();
+
+	/** The tracked methods whose jobs wait until Spring has scheduled all tasks. */
+	private final Set<Method> methodsBeingScheduled = ConcurrentHashMap.newKeySet();
+
+	/** The latest proxy of each bean in Spring Cloud's refresh scope, by name. */
+	private final Map<String, Object> refreshableBeans = new ConcurrentHashMap<>();
 
 	private final Guard guard;
 
@@ -85,8 +97,12 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	 */
 	public GuardPostProcessor(ApplicationContext context, Supplier<JobsRuntime> runtime) {
 		this.context = context;
-		this.guard = new Guard((method) -> context.getEnvironment()
-			.resolveRequiredPlaceholders(JobMethods.annotationOf(method).value()), runtime);
+		String scope = JobsProperties.scopeOf(context.getEnvironment());
+		String prefix = scope.isEmpty() ? "" : scope + "/";
+		this.guard = new Guard(
+				(method) -> prefix
+						+ context.getEnvironment().resolveRequiredPlaceholders(JobMethods.annotationOf(method).value()),
+				runtime);
 		this.guardAdvisor = new DefaultPointcutAdvisor(new AnnotationMatchingPointcut(null, OnOwner.class, true),
 				this.guard);
 		this.advisor = this.guardAdvisor;
@@ -127,8 +143,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	 * Spring then ignores the schedules, so their placeholders may be undefined.
 	 */
 	private StringValueResolver ifScheduling(StringValueResolver resolver) {
-		String processor = TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME;
-		return beanFactory().containsLocalBean(processor) ? resolver : (value) -> value;
+		return beanFactory().containsLocalBean(SCHEDULING_BEAN) ? resolver : (value) -> value;
 	}
 
 	private ConfigurableListableBeanFactory beanFactory() {
@@ -150,14 +165,20 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 		}
 		methods.forEach((method) -> requireExposedByProxy(method, proxy));
 		moveGuardInsideAsync(advised);
-		addTriggerAdvisor(advised, methods, this.guard.createTriggerInterceptor(beanName, type, this::scheduledTasks));
+		if (beanFactory().containsBeanDefinition(beanName)
+				&& "refresh".equals(beanFactory().getMergedBeanDefinition(beanName).getScope())) {
+			this.refreshableBeans.put(beanName, proxy);
+		}
+		addTriggerAdvisor(beanName, advised, methods,
+				this.guard.createTriggerInterceptor(beanName, type, this::scheduledTasks));
 		return proxy;
 	}
 
-	private void addTriggerAdvisor(Advised proxy, Set<Method> methods, TriggerInterceptor interceptor) {
+	private void addTriggerAdvisor(String beanName, Advised proxy, Set<Method> methods,
+			TriggerInterceptor interceptor) {
 		Advisor triggers = new DefaultPointcutAdvisor(this.guardAdvisor.getPointcut(), interceptor);
 		proxy.addAdvisor(0, triggers);
-		if (!this.running) {
+		if (!this.running || this.refreshableBeans.containsKey(beanName)) {
 			methods.forEach((method) -> this.taskChecks.put(method,
 					() -> interceptor.hasTask(proxy, AopUtils.selectInvocableMethod(method, proxy.getClass()))));
 			this.actionsBeforeScheduling.add(() -> {
@@ -165,8 +186,11 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 				proxy.addAdvisor(0, triggers);
 				// Track the methods now, because a run that another member has missed can
 				// be due before their first trigger on this member.
-				methods.forEach((method) -> interceptor.trackMethod(proxy,
-						AopUtils.selectInvocableMethod(method, proxy.getClass())));
+				for (Method method : methods) {
+					if (interceptor.trackMethod(proxy, AopUtils.selectInvocableMethod(method, proxy.getClass()))) {
+						this.methodsBeingScheduled.add(method);
+					}
+				}
 			});
 		}
 	}
@@ -285,15 +309,65 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	}
 
 	/**
-	 * Makes this member a candidate for its jobs. If that happened any earlier, a slow
-	 * startup would take them from members that can run them. Called just before the
-	 * first trigger, when all other advice has been added.
+	 * Registers the jobs. Called just before the first trigger, when all other advice has
+	 * been added.
 	 * @param registrar is about to schedule the tasks
 	 */
 	public void configureTasks(ScheduledTaskRegistrar registrar) {
 		this.guard.setTaskRegistrar(registrar);
+		runActionsBeforeScheduling();
+	}
+
+	private void runActionsBeforeScheduling() {
 		this.actionsBeforeScheduling.forEach(Runnable::run);
 		this.actionsBeforeScheduling.clear();
+	}
+
+	/**
+	 * Makes this member a candidate for its jobs, as the first trigger of a job also
+	 * does. If that happened any earlier, a slow startup would take them from members
+	 * that can run them.
+	 */
+	public void onTasksScheduled() {
+		this.methodsBeingScheduled.forEach((method) -> this.guard.setScheduled(method, true));
+		this.methodsBeingScheduled.clear();
+	}
+
+	@Override
+	public boolean requiresDestruction(Object bean) {
+		return isEligible(bean.getClass());
+	}
+
+	@Override
+	public void postProcessBeforeDestruction(Object bean, String beanName) {
+		cancelRefreshableJobs(beanName);
+	}
+
+	/** Spring misses these tasks, because it knows the proxy and destroys the target. */
+	private void cancelRefreshableJobs(String beanName) {
+		Object proxy = this.refreshableBeans.get(beanName);
+		if (proxy != null && beanFactory()
+			.getSingleton(SCHEDULING_BEAN) instanceof ScheduledAnnotationBeanPostProcessor scheduling) {
+			scheduling.postProcessBeforeDestruction(proxy, beanName);
+			findGuardedMethods(AopProxyUtils.ultimateTargetClass(proxy))
+				.forEach((method) -> this.guard.setScheduled(method, false));
+		}
+	}
+
+	/** Schedules the jobs of refreshed beans, which would otherwise wait for a call. */
+	void recreateRefreshedBeans() {
+		for (String name : List.copyOf(this.refreshableBeans.keySet())) {
+			try {
+				this.context.getBean(name);
+			}
+			catch (BeansException ex) {
+				cancelRefreshableJobs(name);
+				logger.error("Could not recreate bean '{}' after a refresh, so its jobs move to other instances", name,
+						ex);
+			}
+		}
+		runActionsBeforeScheduling();
+		onTasksScheduled();
 	}
 
 	@Override
@@ -318,11 +392,6 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	@Override
 	public boolean isRunning() {
 		return this.running;
-	}
-
-	@Override
-	public boolean isPauseable() {
-		return false;
 	}
 
 	@Override

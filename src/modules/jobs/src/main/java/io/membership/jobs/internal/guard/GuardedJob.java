@@ -37,6 +37,8 @@ public final class GuardedJob {
 	/** Set while no call may start; completes when the last one has returned. */
 	private @Nullable CompletableFuture<Boolean> drainCompleted;
 
+	private boolean scheduled = true;
+
 	/** Registers the local member as a candidate for the job. */
 	GuardedJob(String key, JobsRuntime runtime) {
 		this.runtime = runtime;
@@ -126,6 +128,17 @@ public final class GuardedJob {
 
 	synchronized void acceptCalls() {
 		this.drainCompleted = null;
+		updateCandidacy();
+	}
+
+	/** Sets whether the job's triggers fire on this member. */
+	synchronized void setScheduled(boolean scheduled) {
+		this.scheduled = scheduled;
+		updateCandidacy();
+	}
+
+	private void updateCandidacy() {
+		this.job.setCandidate(this.scheduled && this.drainCompleted == null);
 	}
 
 	/** Rejects new calls; the result completes when the running ones have returned. */
@@ -133,6 +146,7 @@ public final class GuardedJob {
 		if (this.drainCompleted == null) {
 			this.drainCompleted = new CompletableFuture<>();
 		}
+		updateCandidacy();
 		if (this.runningCalls.isEmpty()) {
 			this.drainCompleted.complete(true);
 		}

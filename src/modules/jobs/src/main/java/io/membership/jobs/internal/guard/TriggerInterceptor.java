@@ -78,11 +78,13 @@ final class TriggerInterceptor implements MethodInterceptor {
 	/**
 	 * Tracks the runs of a method if Spring has scheduled it. It can run late from now
 	 * on.
+	 * @return whether it is tracked
 	 */
-	void trackMethod(Object proxy, Method method) {
+	boolean trackMethod(Object proxy, Method method) {
 		if (hasTask(proxy, method)) {
 			this.trackedMethods.computeIfAbsent(method.getName(), (name) -> createTrackedMethod(proxy, method));
 		}
+		return this.trackedMethods.containsKey(method.getName());
 	}
 
 	/**

@@ -291,6 +291,7 @@ class GuardTests {
 				() -> new GuardPostProcessor(this.context, () -> this.ownership.runtime));
 		this.context.registerBean(SchedulingConfigurer.class,
 				() -> this.context.getBean(GuardPostProcessor.class)::configureTasks);
+		this.context.registerBean(SchedulingListener.class);
 		this.context.registerBean(Probe.class, () -> this.probe);
 		this.context.register(beans);
 		this.context.refresh();

@@ -88,6 +88,18 @@ class ScheduledRunsTests {
 	}
 
 	@Test
+	void aTriggerThatFiresWhileTheNewOwnerIsStillSchedulingItsTasksRunsLateAndOnce() {
+		Member starting = new Member(ON_THE_HOUR, false, time("09:59:58"));
+		Member previous = new Member(ON_THE_HOUR, false);
+		assertThat(previous.trigger("10:00:00")).isFalse();
+		assertThat(previous.catchUp("10:00:02")).isFalse();
+		starting.ownership.held = true;
+		assertThat(starting.catchUp("10:00:03")).isTrue();
+		assertThat(starting.trigger("10:00:04")).isFalse();
+		assertThat(starting.trigger("11:00:00")).isTrue();
+	}
+
+	@Test
 	void aSharedTriggerDoesNotRunOnAMemberThatWillFireItOrKnowsOfItsRun() {
 		Member slow = new Member(ON_THE_HOUR, false, time("09:30:00"));
 		slow.ownership.held = true;

@@ -232,6 +232,35 @@ class SlowStartJobTests {
 		assertThat(slow.coordination.lastRun("billing/")).contains(lastRun);
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 100, 900, 1100, 5000 })
+	void anInstanceThatResumesNeverStartsTheSameJobAsTheOneThatTookOver(int millisOfPause) {
+		Instance healthy = startHealthy();
+		Instance paused = new Instance(join("slow", healthy));
+		paused.startScheduling();
+		this.cluster.advance(Duration.ofSeconds(5));
+		paused.guard.stop();
+		this.cluster.advance(Duration.ofMillis(millisOfPause));
+		assertThat(paused.startableJobs()).isEmpty();
+		this.cluster.simulation().network().latency(Duration.ofMillis(100), Duration.ofMillis(100));
+		paused.guard.start();
+		assertThatSomeJobsMoveTo(paused);
+	}
+
+	@Test
+	void aJobStaysWithAPausedInstanceUntilItsRunHasEnded() {
+		Instance paused = startHealthy();
+		Job.Run run = paused.coordination.job("billing").tryStart().orElseThrow();
+		Instance other = new Instance(join("slow", paused));
+		other.startScheduling();
+		paused.guard.stop();
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(other.startableJobs()).containsExactly("cleanup", "export", "import");
+		run.close();
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertRunsAllJobs(other, Duration.ofSeconds(5));
+	}
+
 	private Instance startHealthy() {
 		Instance healthy = new Instance(this.cluster.start("healthy"));
 		healthy.startScheduling();
@@ -294,6 +323,7 @@ class SlowStartJobTests {
 
 		void startScheduling() {
 			this.guard.configureTasks(new ScheduledTaskRegistrar());
+			this.guard.onTasksScheduled();
 		}
 
 		List<String> startableJobs() {
