@@ -1,6 +1,7 @@
 package io.membership;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -29,7 +30,10 @@ public final class Keyring {
 
 	private final AtomicReference<List<Key>> keys = new AtomicReference<>(List.of());
 
-	private Keyring() {
+	private final @Nullable Path file;
+
+	private Keyring(@Nullable Path file) {
+		this.file = file;
 	}
 
 	/**
@@ -37,7 +41,7 @@ public final class Keyring {
 	 * @return a new keyring
 	 */
 	public static Keyring empty() {
-		return new Keyring();
+		return new Keyring(null);
 	}
 
 	/**
@@ -61,12 +65,21 @@ public final class Keyring {
 	 * message gives the position of the key, not its value
 	 */
 	public static Keyring ofBase64(List<String> keys) {
-		List<byte[]> decoded = new ArrayList<>();
+		return ofBase64(keys, null);
+	}
+
+	/**
+	 * Creates a keyring as {@link #ofBase64(List)} does, from keys that were read from a
+	 * file.
+	 * @param keys the keys; the first is the primary one
+	 * @param file the file, which the advice for a key mismatch names
+	 * @return a new keyring
+	 */
+	public static Keyring ofBase64(List<String> keys, @Nullable Path file) {
+		Keyring keyring = new Keyring(file);
 		for (int i = 0; i < keys.size(); i++) {
 			try {
-				byte[] key = Base64.getDecoder().decode(keys.get(i).strip());
-				checkSize(key);
-				decoded.add(key);
+				keyring.add(Base64.getDecoder().decode(keys.get(i).strip()));
 			}
 			catch (IllegalArgumentException ex) {
 				// The decoder's own message would quote a part of the key.
@@ -75,7 +88,15 @@ public final class Keyring {
 						+ ((why != null && why.startsWith("key size")) ? why : "it is not valid Base64"));
 			}
 		}
-		return of(decoded);
+		return keyring;
+	}
+
+	/**
+	 * Returns the file that the initial keys were read from.
+	 * @return the file, or {@code null} if they have another source
+	 */
+	public @Nullable Path file() {
+		return this.file;
 	}
 
 	/**

@@ -117,15 +117,54 @@ class ClusterKeysTests {
 		}
 	}
 
-	@Test
-	void aMemberThatCannotWriteItsKeyringFileReportsTheError() throws IOException {
+	@ParameterizedTest
+	@ValueSource(strings = { "n1/full", "n1.new/full" })
+	void aRotationChangesNothingIfAMemberCannotWriteItsKeyringFile(String obstacle) throws IOException {
 		List<SimulatedMember> three = form(3);
-		Files.createDirectories(this.directory.resolve("n1/full"));
-		KeyRotation rotation = this.world.await(three.get(0).cluster().keys().rotate(NEW));
+		Files.createDirectories(this.directory.resolve(obstacle));
+		try (RecordedLog log = new RecordedLog("io.membership")) {
+			KeyRotation rotation = this.world.await(three.get(0).cluster().keys().rotate(NEW));
+			assertThat(three).allMatch((one) -> texts(one).equals(List.of(OLD)));
+			assertThat(rotation.complete()).isFalse();
+			assertThat(rotation.problem()).contains("1 of 3 members", "membership.encryption.keyring-file");
+			assertThat(rotation.notAnswered()).containsExactly("n1");
+			assertThat(log.messagesAt(Level.WARN)).singleElement().asString().contains("mount the directory");
+		}
+		assertThat(this.directory.toFile().list()).containsExactly(obstacle.replace("/full", ""));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 1 })
+	void aRotationChangesNothingIfAnyMemberHasNoKeyringFile(int caller) {
+		List<SimulatedMember> two = List.of(start("n0", Keyring.ofBase64(List.of(OLD)), this.directory.resolve("n0")),
+				start("n1", Keyring.ofBase64(List.of(OLD)), null));
+		ClusterScenario.formAndSettle(this.world, two);
+		KeyManager keys = two.get(caller).cluster().keys();
+		KeyRotation rotation = this.world.await(keys.rotate(NEW));
 		assertThat(rotation.complete()).isFalse();
-		assertThat(rotation.problem()).isEqualTo("1 of 3 members could not perform the step");
+		assertThat(rotation.problem()).contains("membership.encryption.keyring-file");
 		assertThat(rotation.notAnswered()).containsExactly("n1");
-		assertThat(three).allMatch((one) -> texts(one).get(0).equals(OLD));
+		assertThat(two).allMatch((one) -> texts(one).equals(List.of(OLD)));
+		assertThat(this.directory).isEmptyDirectory();
+		assertThat(this.world.await(keys.list()).messages()).isEmpty();
+		assertThat(this.world.await(keys.install(NEW)).error()).isNull();
+		assertThat(this.world.await(keys.use(NEW)).error()).isNull();
+		assertThat(this.world.await(keys.remove(OLD)).error()).isNull();
+	}
+
+	@Test
+	void theAdviceForAnotherKeyNamesTheKeyringFileThatTheKeysCameFrom() throws IOException {
+		Path file = this.directory.resolve("outdated");
+		new KeyringFile(file).save(Keyring.ofBase64(List.of(OLD)));
+		SimulatedMember seed = start("n0", Keyring.ofBase64(List.of(NEW)), null);
+		SimulatedMember outdated = start("n1", ClusterConfig.readKeyring(file).orElseThrow(), file);
+		try (RecordedLog log = new RecordedLog("io.membership")) {
+			assertThat(this.world.await(outdated.join(seed)).failures().values()).singleElement()
+				.asString()
+				.contains(file.toString());
+			assertThat(log.messagesAt(Level.WARN))
+				.anyMatch((line) -> line.contains("membership.encryption.keyring-file"));
+		}
 	}
 
 	@Test
@@ -191,12 +230,17 @@ class ClusterKeysTests {
 		List<SimulatedMember> formed = new ArrayList<>();
 		for (int i = 0; i < count; i++) {
 			String name = "n" + i;
-			formed.add(this.world.start(name, (config) -> config.withMemberlist(
-					(gossip) -> gossip.withEncryption((encryption) -> encryption.withKeyring(Keyring.ofBase64(keys))))
-				.withKeyringFile(keys.isEmpty() ? null : this.directory.resolve(name))));
+			formed.add(start(name, Keyring.ofBase64(keys), keys.isEmpty() ? null : this.directory.resolve(name)));
 		}
 		ClusterScenario.formAndSettle(this.world, formed);
 		return formed;
+	}
+
+	private SimulatedMember start(String name, Keyring keyring, Path file) {
+		return this.world.start(name,
+				(config) -> config
+					.withMemberlist((gossip) -> gossip.withEncryption((encryption) -> encryption.withKeyring(keyring)))
+					.withKeyringFile(file));
 	}
 
 	private static List<String> texts(SimulatedMember one) {

@@ -1,6 +1,7 @@
 package io.membership.cluster;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -17,6 +18,7 @@ import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +38,9 @@ class EncryptionAttackTests extends ClusterScenario {
 	private final StreamPeer outsider = StreamPeer.mute(this.world);
 
 	private final List<byte[]> captured = new ArrayList<>();
+
+	@TempDir
+	private Path directory;
 
 	EncryptionAttackTests() {
 		this.simulation.network().observe((from, to, packet, outcome) -> this.captured.add(packet));
@@ -138,8 +143,9 @@ class EncryptionAttackTests extends ClusterScenario {
 					.verifyIncoming(step >= 3)
 					.verifyOutgoing(step >= 2)
 					.build();
-		return start(name, (config) -> config, (gossip) -> gossip.withEncryption((defaults) -> encryption)
-			.withTransport((transport) -> transport.withCompression(false)));
+		return start(name, (config) -> config.withKeyringFile((step > 0) ? this.directory.resolve(name) : null),
+				(gossip) -> gossip.withEncryption((defaults) -> encryption)
+					.withTransport((transport) -> transport.withCompression(false)));
 	}
 
 	private byte[] keyQuery(int id, String operation, long flags) {

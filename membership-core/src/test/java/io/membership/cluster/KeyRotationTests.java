@@ -111,9 +111,8 @@ class KeyRotationTests {
 		KeyRotation stopped = this.world.await(started);
 		this.world.advance(Duration.ofSeconds(40));
 		quiet(five);
-		// to look its keys up it needs no file
-		boolean looks = phase == Phase.VERIFY_INSTALLED || phase == Phase.VERIFY_USED;
-		assertThat(stopped.phase()).isEqualTo(looks ? Phase.values()[phase.ordinal() + 1] : phase);
+		// only the last verification needs no file
+		assertThat(stopped.phase()).isEqualTo((phase == Phase.VERIFY_USED) ? Phase.REMOVE : phase);
 		assertThat(stopped.complete()).isFalse();
 		assertThat(stopped.problem()).isEqualTo("1 of 5 members did not answer");
 		assertThat(stopped.notAnswered()).containsExactly("n4");
@@ -152,8 +151,9 @@ class KeyRotationTests {
 		List<SimulatedMember> five = form(5);
 		SimulatedMember slow = five.get(3);
 		SimulatedMember failing = five.get(4);
-		slow.faults().stickBlocking(Duration.ofMillis(8500));
 		CompletableFuture<KeyRotation> started = five.get(0).cluster().keys().rotate(NEW);
+		begun(five.get(0), Phase.INSTALL);
+		slow.faults().stickBlocking(Duration.ofMillis(8500));
 		this.world.await("the new key is installed", () -> keys(failing).contains(NEW), Duration.ofSeconds(5));
 		this.world.simulation().runFor(Duration.ofMillis(100));
 		failing.crash();
@@ -231,12 +231,14 @@ class KeyRotationTests {
 		assertThat(five).allMatch((one) -> keys(one).contains(OLD));
 	}
 
-	/** Lets time pass until a phase's query has just been sent. */
+	/**
+	 * Lets time pass until a phase's query has just been sent, after the initial check.
+	 */
 	private void begun(SimulatedMember from, Phase phase) {
 		long before = InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES);
 		this.world.await("the phase has begun",
 				() -> InternalCluster.of(from.cluster()).metrics().count(ClusterMetrics.Counter.QUERIES) == before
-						+ phase.ordinal() + 1,
+						+ phase.ordinal() + 2,
 				Duration.ofSeconds(60));
 	}
 

@@ -53,6 +53,9 @@ public interface KeyManager {
 	 * A failed member stops the rotation as well: it may be alive behind a partition, and
 	 * one that returns with the old keys only cannot read the messages of the others. A
 	 * member that leaves does not stop it.
+	 * <p>
+	 * Nothing changes unless every member has a keyring file that it can write, because a
+	 * restart would lock out a member without one. Serf agents cannot be checked.
 	 * @param newKey the new key in Base64
 	 * @return the outcome of the rotation
 	 */

@@ -9,6 +9,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.io.JsonStringEncoder;
 import tools.jackson.core.json.JsonFactory;
 
@@ -25,13 +26,13 @@ final class JsonStrings {
 
 	/**
 	 * Reads an array of strings.
-	 * @param text the JSON
+	 * @param json the JSON, with or without a byte order mark
 	 * @return the strings
 	 * @throws IllegalArgumentException if the text is anything else
 	 */
-	static List<String> parse(String text) {
+	static List<String> parse(byte[] json) {
 		List<String> strings = new ArrayList<>();
-		try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), text)) {
+		try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), json)) {
 			expectToken(JsonToken.START_ARRAY, parser.nextToken(), parser);
 			JsonToken token = parser.nextToken();
 			while (token != JsonToken.END_ARRAY) {
@@ -43,7 +44,7 @@ final class JsonStrings {
 		}
 		catch (JacksonException ex) {
 			// Omit the cause, because its message could quote a key.
-			throw malformedJsonException((ex.getLocation() != null) ? ex.getLocation().getCharOffset() : 0);
+			throw malformedJsonException(ex.getLocation());
 		}
 		return strings;
 	}
@@ -61,11 +62,12 @@ final class JsonStrings {
 
 	private static void expectToken(@Nullable JsonToken expected, @Nullable JsonToken found, JsonParser parser) {
 		if (found != expected) {
-			throw malformedJsonException(parser.currentTokenLocation().getCharOffset());
+			throw malformedJsonException(parser.currentTokenLocation());
 		}
 	}
 
-	private static IllegalArgumentException malformedJsonException(long offset) {
+	private static IllegalArgumentException malformedJsonException(@Nullable TokenStreamLocation location) {
+		long offset = (location != null) ? Math.max(location.getByteOffset(), location.getCharOffset()) : 0;
 		return new IllegalArgumentException(
 				"expected a JSON array of strings, but found something else at character " + (Math.max(0, offset) + 1));
 	}

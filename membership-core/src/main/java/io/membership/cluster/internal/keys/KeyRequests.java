@@ -1,6 +1,8 @@
 package io.membership.cluster.internal.keys;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +32,14 @@ public final class KeyRequests {
 	private static final String NO_KEYRING_MESSAGE = "No keyring to modify (encryption not enabled)";
 
 	private static final String EMPTY_KEYRING_MESSAGE = "Keyring is empty (encryption not enabled)";
+
+	/**
+	 * Takes the place of the key in a list request, to make it fail on members that would
+	 * lose changed keys at a restart. Serf agents ignore the payload of that request.
+	 */
+	static final byte[] REQUIRE_KEYRING_FILE = "require-keyring-file".getBytes(StandardCharsets.US_ASCII);
+
+	static final String NO_KEYRING_FILE_MESSAGE = "No writable keyring file";
 
 	private static final Logger logger = LoggerFactory.getLogger(KeyRequests.class);
 
@@ -65,7 +75,9 @@ public final class KeyRequests {
 	 */
 	CompletableFuture<SerfMessage.KeyResponse> handle(KeyOperation operation, byte[] payload) {
 		if (operation == KeyOperation.LIST) {
-			return CompletableFuture.completedFuture(listKeys());
+			boolean requiresFile = !this.keyring.isEmpty()
+					&& Arrays.equals(payload, SerfCodec.encode(new SerfMessage.KeyRequest(REQUIRE_KEYRING_FILE)));
+			return requiresFile ? listKeysIfDurable() : CompletableFuture.completedFuture(listKeys());
 		}
 		byte[] key;
 		try {
@@ -124,6 +136,13 @@ public final class KeyRequests {
 	 */
 	private CompletableFuture<@Nullable String> saveKeyring() {
 		return (this.saver != null) ? this.saver.save() : CompletableFuture.completedFuture(null);
+	}
+
+	private CompletableFuture<SerfMessage.KeyResponse> listKeysIfDurable() {
+		SerfMessage.KeyResponse refusal = failureResponse(NO_KEYRING_FILE_MESSAGE);
+		return (this.saver != null)
+				? this.saver.checkWritable().thenApply((problem) -> (problem == null) ? listKeys() : refusal)
+				: CompletableFuture.completedFuture(refusal);
 	}
 
 	private SerfMessage.KeyResponse listKeys() {

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * Runs one rotation of the keys of the cluster: install, verify, use, verify, remove. All
  * members can decrypt each other's traffic at all times, because no phase starts until
  * every member has completed the previous one: a key encrypts only when every member has
- * it, and is removed only when no member encrypts with it.
+ * it, and is removed only when no member encrypts with it. Before it changes anything, it
+ * checks that every member can store the keys.
  * <p>
  * "Every member" means each one that was present in any phase, unless it has left since.
  * A failed member returns with its old keys and would be locked out, so the rotation does
@@ -95,9 +96,14 @@ final class KeyRotator {
 					+ "they are back, or name them as gone", lost);
 			return CompletableFuture.completedFuture(finishRotation());
 		}
-		return runStep(Phase.INSTALL, KeyOperation.INSTALL, this.newKey)
+		return runStep(Phase.INSTALL, KeyOperation.LIST, KeyRequests.REQUIRE_KEYRING_FILE)
+			// That check belongs to no phase, so it is not reported as a step.
+			.whenComplete((checked, failure) -> this.steps.clear())
+			.thenCompose((checked) -> continueUnlessStopped(checked,
+					() -> runStep(Phase.INSTALL, KeyOperation.INSTALL, this.newKey)))
+			// Check again, for members that have joined in between.
 			.thenCompose((done) -> continueUnlessStopped(done,
-					() -> runStep(Phase.VERIFY_INSTALLED, KeyOperation.LIST, NO_KEY)))
+					() -> runStep(Phase.VERIFY_INSTALLED, KeyOperation.LIST, KeyRequests.REQUIRE_KEYRING_FILE)))
 			.thenApply((listed) -> stopUnlessAllMatch(listed, this::mayHaveNewKey, "does not list the new key"))
 			.thenApply(this::stopIfMembersJoined)
 			.thenCompose((done) -> continueUnlessStopped(done, () -> runStep(Phase.USE, KeyOperation.USE, this.newKey)))
@@ -149,6 +155,14 @@ final class KeyRotator {
 		this.participants.addAll(answers.responses().keySet());
 		int members = answers.responses().size() + missing.size();
 		this.steps.add(new KeyRotation.Step(this.phase, members, answers.responses().size(), failed.size()));
+		List<String> withoutFile = answers
+			.membersFailing((response) -> !response.message().equals(KeyRequests.NO_KEYRING_FILE_MESSAGE));
+		if (!withoutFile.isEmpty()) {
+			return stopRotation(withoutFile.size() + " of " + members + " members would lose the new key at a restart. "
+					+ "Set their membership.encryption.keyring-file to a file in a writable, persistent directory, "
+					+ "or rotate by rolling out membership.encryption.keys as 'old,new', then 'new,old', then 'new'",
+					withoutFile);
+		}
 		if (!failed.isEmpty()) {
 			List<String> both = new ArrayList<>(failed);
 			both.addAll(missing);

@@ -62,12 +62,12 @@ public final class KeyringFile {
 		if (Files.size(this.path) > MAX_BYTES) {
 			throw new IOException("The keyring file " + this + " is larger than " + MAX_BYTES + " bytes");
 		}
-		String text = new String(readBytes(), StandardCharsets.UTF_8);
+		byte[] json = readBytes();
 		warnIfOthersMayRead();
 		try {
-			List<String> keys = JsonStrings.parse(text);
+			List<String> keys = JsonStrings.parse(json);
 			if (!keys.isEmpty()) {
-				return Keyring.ofBase64(keys);
+				return Keyring.ofBase64(keys, this.path);
 			}
 		}
 		catch (IllegalArgumentException ex) {
@@ -95,6 +95,21 @@ public final class KeyringFile {
 		String text = JsonStrings.write(keyring.keys().stream().map(base64::encodeToString).toList());
 		DurableFile.replace(this.path, TEMP_FILE_SUFFIX, text.getBytes(StandardCharsets.UTF_8),
 				DurableFile.OWNER_ONLY_PERMISSIONS);
+	}
+
+	/**
+	 * Checks that {@link #save} can replace the file. Only an attempt reveals a file that
+	 * is a mount point. A missing file is not created, because it would override the
+	 * configured keys from then on.
+	 */
+	void checkWritable() throws IOException {
+		if (exists()) {
+			DurableFile.replace(this.path, TEMP_FILE_SUFFIX, readBytes(), DurableFile.OWNER_ONLY_PERMISSIONS);
+			return;
+		}
+		Path trial = this.path.resolveSibling(this.path.getFileName() + TEMP_FILE_SUFFIX);
+		DurableFile.replace(trial, TEMP_FILE_SUFFIX, new byte[1], DurableFile.OWNER_ONLY_PERMISSIONS);
+		Files.delete(trial);
 	}
 
 	private void warnIfOthersMayRead() throws IOException {

@@ -37,22 +37,38 @@ final class KeyringSaver {
 	 * on success
 	 */
 	CompletableFuture<@Nullable String> save() {
+		return submit(() -> this.file.save(this.keyring));
+	}
+
+	/** Returns what {@link #save()} would, without changing the keys in the file. */
+	CompletableFuture<@Nullable String> checkWritable() {
+		return submit(this.file::checkWritable);
+	}
+
+	private CompletableFuture<@Nullable String> submit(Write write) {
 		CompletableFuture<@Nullable String> saved = new CompletableFuture<>();
-		this.writeExecutor.execute(() -> saved.complete(writeOrDescribeError()));
+		this.writeExecutor.execute(() -> saved.complete(writeOrDescribeError(write)));
 		return saved;
 	}
 
-	private @Nullable String writeOrDescribeError() {
+	private @Nullable String writeOrDescribeError(Write write) {
 		try {
-			this.file.save(this.keyring);
+			write.run();
 			return null;
 		}
 		catch (IOException | RuntimeException ex) {
-			logger.warn("The keyring file {} cannot be written: after a restart this member would have its old keys. "
-					+ "Make it writable and repeat the change", this.file, ex);
+			logger.warn("The keyring file {} cannot be replaced, so this member would lose changed keys at a restart. "
+					+ "Make its directory writable, or mount the directory instead of the file, and repeat the change",
+					this.file, ex);
 			// Omit the exception's message, which could reveal local paths to the peer.
 			return "Failed to write keyring file: " + ex.getClass().getSimpleName();
 		}
+	}
+
+	private interface Write {
+
+		void run() throws IOException;
+
 	}
 
 }

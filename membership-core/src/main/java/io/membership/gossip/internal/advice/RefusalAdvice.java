@@ -2,6 +2,7 @@ package io.membership.gossip.internal.advice;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 
 import io.membership.gossip.MemberlistConfig;
@@ -29,8 +30,8 @@ public final class RefusalAdvice {
 
 	/** Explanation and advice for common reasons to drop a peer's traffic. */
 	private static final Map<DropReason, Advice> ADVICE_BY_DROP_REASON = Map.ofEntries(
-			entry(WireDrop.DECRYPTION_FAILED,
-					new Advice("uses another encryption key", "Compare membership.encryption.keys of both members.")),
+			entry(WireDrop.DECRYPTION_FAILED, new Advice("uses another encryption key",
+					"Compare membership.encryption.keys of both members. If either has a membership.encryption.keyring-file, that file overrides them.")),
 			entry(WireDrop.NOT_ENCRYPTED,
 					new Advice("sends plaintext, but this member requires encryption",
 							"Set membership.encryption.keys of both members to the same keys.")),
@@ -94,7 +95,14 @@ public final class RefusalAdvice {
 	 */
 	public static @Nullable Advice of(DropReason reason, String peer, MemberlistConfig config) {
 		Advice advice = ADVICE_BY_DROP_REASON.get(reason);
-		if (reason == GossipDrop.ADDRESS_NOT_ALLOWED) {
+		Path keyringFile = config.encryption().keyring().file();
+		if (advice != null && keyringFile != null
+				&& (reason == WireDrop.DECRYPTION_FAILED || reason == WireDrop.NOT_ENCRYPTED)) {
+			advice = new Advice(advice.problem(), "This member uses the keys of the keyring file " + keyringFile
+					+ ", which overrides membership.encryption.keys. If that file is outdated, delete it and restart. "
+					+ "Otherwise, give the other member the current key.");
+		}
+		else if (reason == GossipDrop.ADDRESS_NOT_ALLOWED) {
 			advice = config.transport().cidrsAllowed().isEmpty()
 					? new Advice("advertises an unusable address", "Set membership.advertise-address there.")
 					: new Advice("has an address outside of the allowed networks",

@@ -38,7 +38,7 @@ class KeyFuzzTests {
 	@Property
 	void keyringFile(byte[] file) {
 		try {
-			Keyring.ofBase64(JsonStrings.parse(new String(file, StandardCharsets.UTF_8)));
+			Keyring.ofBase64(JsonStrings.parse(file));
 		}
 		catch (IllegalArgumentException ex) {
 			assertThat(ex.getMessage()).isNotBlank().doesNotContain(KEY.substring(0, 20));

@@ -52,6 +52,13 @@ class KeyringFileTests {
 		assertThat(this.path).hasBinaryContent(golden);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "UTF-8", "UTF-16LE", "UTF-16BE" })
+	void aFileWithAByteOrderMarkOpens(String charset) throws IOException {
+		Files.write(this.path, "\ufeff[\r\n\"AAAAAAAAAAAAAAAAAAAAAA==\"\r\n]\r\n".getBytes(charset));
+		assertThat(this.file.load().keys()).containsExactly(KEY_2);
+	}
+
 	@Test
 	void theKeyOrderIsPreservedBecauseTheFirstKeyIsPrimary() throws IOException {
 		this.file.save(Keyring.of(List.of(KEY_7, KEY_2)));
@@ -111,19 +118,23 @@ class KeyringFileTests {
 
 	@Test
 	void equivalentJsonSpellingsAreAccepted() {
-		assertThat(JsonStrings.parse(" [ \"a\\/b\" ,\r\n\t\"\\u003D\\u00e9\\\"\\\\\\b\\f\\n\\r\\t\" ] \n"))
-			.containsExactly("a/b", "=\u00e9\"\\\b\f\n\r\t");
-		assertThat(JsonStrings.parse("[]")).isEmpty();
+		assertThat(parse(" [ \"a\\/b\" ,\r\n\t\"\\u003D\\u00e9\\\"\\\\\\b\\f\\n\\r\\t\" ] \n")).containsExactly("a/b",
+				"=\u00e9\"\\\b\f\n\r\t");
+		assertThat(parse("[]")).isEmpty();
 		assertThat(JsonStrings.write(List.of())).isEqualTo("[]");
-		assertThat(JsonStrings.parse(JsonStrings.write(List.of("a\\b\"c", "")))).containsExactly("a\\b\"c", "");
+		assertThat(parse(JsonStrings.write(List.of("a\\b\"c", "")))).containsExactly("a\\b\"c", "");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "[", "]", "[\"a\",]", "[,]", "[\"a\" \"b\"]", "[\"\\x\"]", "[\"\\u12\"]",
 			"[\"\\u12g4\"]", "[\"\\", "[\"a\nb\"]", "[1]", "[[]]", "[\"a\"]]", "[\"a\"]\0" })
 	void anythingOtherThanAnArrayOfStringsIsRejected(String text) {
-		assertThatExceptionOfType(IllegalArgumentException.class).isThrownBy(() -> JsonStrings.parse(text))
+		assertThatExceptionOfType(IllegalArgumentException.class).isThrownBy(() -> parse(text))
 			.withMessageContaining("at character");
+	}
+
+	private static List<String> parse(String json) {
+		return JsonStrings.parse(json.getBytes(StandardCharsets.UTF_8));
 	}
 
 	private String mode() throws IOException {

@@ -56,10 +56,9 @@ class RefusalTests {
 	}
 
 	static Stream<Arguments> mistakes() {
-		return Stream.of(
-				arguments(KEY_1, KEY_2,
-						"10.0.0.2 uses another encryption key. Compare membership.encryption.keys of both members.",
-						"membership.encryption.keys"),
+		return Stream.of(arguments(KEY_1, KEY_2,
+				"10.0.0.2 uses another encryption key. Compare membership.encryption.keys of both members. If either has a membership.encryption.keyring-file, that file overrides them.",
+				"membership.encryption.keys"),
 				arguments(KEY_1, PLAIN,
 						"10.0.0.2 sends plaintext, but this member requires encryption. "
 								+ "Set membership.encryption.keys of both members to the same keys.",

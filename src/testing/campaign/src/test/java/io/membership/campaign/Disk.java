@@ -33,6 +33,10 @@ final class Disk {
 		return this.snapshot;
 	}
 
+	Path keyringFile() {
+		return this.files.getPath("/work/keyring");
+	}
+
 	/** Leaves room for a few bytes only. */
 	void fill() {
 		try {

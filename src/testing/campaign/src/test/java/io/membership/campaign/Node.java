@@ -90,6 +90,7 @@ final class Node {
 			.of(this.name)
 			.withTags(this.tags)
 			.withProtocolVersion(this.serfVersion)
+			.withKeyringFile(this.cluster.scenario.settings().encrypted() ? this.disk.keyringFile() : null)
 			.withSnapshot((snapshot) -> snapshot
 				.withPath(this.cluster.scenario.settings().snapshots() ? this.disk.snapshot() : null))
 			.withMemberlist((gossip) -> gossip

@@ -36,6 +36,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RequiresProgram("promtool")
 class IncidentDrillTests {
 
+	@TempDir
+	private static Path directory;
+
 	/** Three times as long as Kubernetes deployments list a failed member. */
 	private static final Duration FAULT_DURATION = Duration.ofMinutes(15);
 
@@ -209,15 +212,20 @@ class IncidentDrillTests {
 	}
 
 	static Stream<Situation> operations() {
-		return Stream.of(new Situation("a first start", 0).when((it) -> it.startAll(5)),
-				new Situation("a single replica", 1),
-				new Situation("the replacement of one instance", 2).when((it) -> replaceInstance(it, 1, 3)),
-				new Situation("a rolling update with a surge", 8)
-					.when((it) -> repeatEvery(it, 30, 8, (number) -> replaceInstance(it, number, number + 8))),
-				new Situation("a rolling update without a surge", 8).when((it) -> repeatEvery(it, 10, 8, it::restart)),
-				new Situation("scaling up", 1).when((it) -> repeatEvery(it, 30, 9, (number) -> it.start(number + 1))),
-				new Situation("scaling down", 10).when((it) -> repeatEvery(it, 30, 9, it::stop)),
-				new Situation("a key rotation", 4).when(IncidentDrillTests::rotateKey))
+		return Stream
+			.of(new Situation("a first start", 0).when((it) -> it.startAll(5)), new Situation("a single replica", 1),
+					new Situation("the replacement of one instance", 2).when((it) -> replaceInstance(it, 1, 3)),
+					new Situation("a rolling update with a surge", 8)
+						.when((it) -> repeatEvery(it, 30, 8, (number) -> replaceInstance(it, number, number + 8))),
+					new Situation("a rolling update without a surge", 8)
+						.when((it) -> repeatEvery(it, 10, 8, it::restart)),
+					new Situation("scaling up", 1)
+						.when((it) -> repeatEvery(it, 30, 9, (number) -> it.start(number + 1))),
+					new Situation("scaling down", 10).when((it) -> repeatEvery(it, 30, 9, it::stop)),
+					new Situation("a key rotation", 4)
+						.given((it) -> it.configure(
+								(config) -> config.withKeyringFile(directory.resolve(config.memberlist().name()))))
+						.when(IncidentDrillTests::rotateKey))
 			.map((operation) -> operation.neverLogs(" WARN ", "Suspecting"));
 	}
 
