@@ -64,4 +64,10 @@ public final class SortedTags extends AbstractMap<String, String> {
 		};
 	}
 
+	/** Masks secrets. */
+	@Override
+	public String toString() {
+		return Secrets.mask(this).toString();
+	}
+
 }

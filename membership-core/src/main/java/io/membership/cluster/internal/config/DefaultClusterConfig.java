@@ -6,6 +6,7 @@ import java.util.Map;
 import io.membership.ConfigException;
 import io.membership.cluster.ClusterConfig;
 import io.membership.internal.SettingRules;
+import io.membership.internal.SortedTags;
 import io.membership.internal.wire.Tags;
 import org.immutables.value.Value;
 
@@ -21,7 +22,7 @@ public abstract class DefaultClusterConfig implements ClusterConfig {
 
 	@Value.Check
 	DefaultClusterConfig copyCollections() {
-		return ImmutableClusterConfig.copyOf(this).withTags(Map.copyOf(tags()));
+		return ImmutableClusterConfig.copyOf(this).withTags(SortedTags.sorted(tags()));
 	}
 
 	@Override

@@ -2,6 +2,8 @@ package io.membership.spring.autoconfigure.actuate;
 
 import java.util.Locale;
 
+import io.membership.internal.Secrets;
+
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -22,12 +24,16 @@ public final class MembershipSanitizingAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = "membershipKeysSanitizingFunction")
 	SanitizingFunction membershipKeysSanitizingFunction() {
-		return SanitizingFunction.sanitizeValue().ifKeyMatches(MembershipSanitizingAutoConfiguration::isSecretProperty);
+		return SanitizingFunction.sanitizeValue()
+			.ifMatches((data) -> isSecretProperty(data.getKey(), String.valueOf(data.getValue())));
 	}
 
 	/** Matches property names in the notation of a file, or of the environment. */
-	private static boolean isSecretProperty(String name) {
+	private static boolean isSecretProperty(String name, String value) {
 		String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+		if (letters.matches("membership(servicesregistration)?(tags|metadata).*")) {
+			return Secrets.isSecret(name, value);
+		}
 		return letters.startsWith("membership") && (letters.contains("encryptionkey") || letters.contains("rpcauthkey")
 				|| letters.contains("consultoken"));
 	}

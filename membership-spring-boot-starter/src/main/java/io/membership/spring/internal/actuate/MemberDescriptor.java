@@ -51,7 +51,7 @@ public record MemberDescriptor(String name, String address, String status, Strin
 		// Timestamps are strings, because Gson cannot write an Instant.
 		return new MemberDescriptor(member.name(), Addresses.format(member.address()), formatStatus(member.status()),
 				member.since().toString(), serf ? sanitizer.sanitize(member.tags()) : null,
-				(metadata != null) ? metadata.text() : null, (metadata != null) ? metadata.encoding() : null,
+				(metadata != null) ? metadata.maskedText() : null, (metadata != null) ? metadata.encoding() : null,
 				(member.status() == MemberStatus.FAILED) ? member.failureConfirmed() : null,
 				(reapAt != null) ? reapAt.toString() : null,
 				node.estimateRoundTripTime(member.name()).map((time) -> time.toNanos() / NANOS_PER_MILLI).orElse(null),

@@ -5,6 +5,8 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
+import io.membership.internal.Secrets;
+
 /**
  * Bytes in displayable form: as text, or in Base64 if they are not UTF-8.
  *
@@ -21,6 +23,14 @@ record PayloadText(String text, String encoding) {
 		catch (CharacterCodingException ex) {
 			return new PayloadText(Base64.getEncoder().encodeToString(bytes), "base64");
 		}
+	}
+
+	/**
+	 * Masks text that looks like a secret. The padding of Base64 could be mistaken for
+	 * one.
+	 */
+	String maskedText() {
+		return this.encoding.equals("text") ? Secrets.mask("", this.text) : this.text;
 	}
 
 }

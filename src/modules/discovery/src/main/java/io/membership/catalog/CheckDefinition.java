@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Locale;
 
 import io.membership.internal.SafeText;
+import io.membership.internal.Secrets;
 import io.membership.internal.SettingRules;
 
 /**
@@ -56,10 +57,17 @@ public sealed interface CheckDefinition {
 			String scheme = (url.getScheme() != null) ? url.getScheme().toLowerCase(Locale.ROOT) : "";
 			if (!(scheme.equals("http") || scheme.equals("https")) || url.getHost() == null) {
 				throw new IllegalArgumentException("The URL of a check must be an http or https URL, but is '"
-						+ SafeText.of(url.toString()) + "'");
+						+ SafeText.of(Secrets.mask("", url.toString())) + "'");
 			}
 			SettingRules.requirePositive("CheckDefinition.interval", interval);
 			SettingRules.requirePositive("CheckDefinition.timeout", timeout);
+		}
+
+		/** Masks a URL that contains a secret. */
+		@Override
+		public String toString() {
+			return "Http[id=" + this.id + ", url=" + Secrets.mask("", this.url.toString()) + ", interval="
+					+ this.interval + ", timeout=" + this.timeout + "]";
 		}
 
 	}

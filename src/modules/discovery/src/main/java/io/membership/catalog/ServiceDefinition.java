@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.internal.SafeText;
+import io.membership.internal.Secrets;
 
 /**
  * A service of a member. Immutable. Catalog content comes from other members; treat
@@ -79,6 +80,13 @@ public record ServiceDefinition(String id, String name, String address, int port
 	 */
 	public ServiceDefinition withMetadata(Map<String, String> value) {
 		return new ServiceDefinition(this.id, this.name, this.address, this.port, this.tags, value);
+	}
+
+	/** Masks tags and metadata that look like secrets. */
+	@Override
+	public String toString() {
+		return "ServiceDefinition[id=" + this.id + ", name=" + this.name + ", address=" + this.address + ", port="
+				+ this.port + ", tags=" + Secrets.mask(this.tags) + ", metadata=" + Secrets.mask(this.metadata) + "]";
 	}
 
 }

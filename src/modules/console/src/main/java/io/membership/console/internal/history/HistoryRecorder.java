@@ -12,6 +12,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.Secrets;
 import io.membership.spring.internal.LocalNode;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,7 @@ final class HistoryRecorder {
 			change.members().forEach((member) -> addMemberEntry(entryKindOf(change, member), member));
 		}
 		else if (event instanceof SerfEvent.User user) {
-			this.history.add("event", null, user.name(), decodePayload(user.payload()));
+			this.history.add("event", null, user.name(), maskedPayloadOf(user));
 		}
 		else if (event instanceof SerfEvent.Query query) {
 			// Do not record the payload of a query, because it may hold business data.
@@ -97,8 +98,9 @@ final class HistoryRecorder {
 		};
 	}
 
-	private static @Nullable String decodePayload(byte[] payload) {
-		return (payload.length > 0) ? new String(payload, StandardCharsets.UTF_8) : null;
+	private static @Nullable String maskedPayloadOf(SerfEvent.User event) {
+		String text = new String(event.payload(), StandardCharsets.UTF_8);
+		return text.isEmpty() ? null : Secrets.mask(event.name(), text);
 	}
 
 }

@@ -1,5 +1,10 @@
 package io.membership.console.internal.history;
 
+import java.time.Duration;
+
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.spring.internal.LocalNode;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +25,21 @@ class HistoryRecorderTests {
 			.isEqualTo("failed");
 		long failure = history.entriesAfter(0).get(0).id();
 		assertThat(history.nextEntryAfter(failure)).isEqualTo(history.entriesAfter(failure).get(0));
+	}
+
+	@Test
+	void aPayloadThatLooksLikeASecretIsMasked() {
+		SimulatedCluster world = SimulatedCluster.of(1).start();
+		SimulatedMember member = world.members().get(0);
+		ClusterHistory history = new ClusterHistory();
+		HistoryRecorder recorder = new HistoryRecorder(history, new LocalNode(member.cluster()), member.cluster());
+		member.sendEvent("switch", "jdbc:postgresql://db/shop?password=x");
+		member.sendEvent("deploy", "v2");
+		world.advance(Duration.ofSeconds(5));
+		recorder.close();
+		assertThat(history.entriesAfter(0)).filteredOn((entry) -> entry.kind().equals("event"))
+			.extracting(HistoryEntry::text)
+			.containsExactly("******", "v2");
 	}
 
 }

@@ -14,6 +14,7 @@ import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.StateSyncer;
+import io.membership.internal.Secrets;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -79,8 +80,8 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 		static LocalServiceDescriptor of(LocalService local) {
 			ServiceDefinition service = local.service();
 			return new LocalServiceDescriptor(service.id(), service.name(), service.address(), service.port(),
-					service.tags(), service.metadata(), local.health().text(), local.inSync(),
-					local.checks().stream().map(CheckDescriptor::of).toList());
+					Secrets.mask(service.tags()), Secrets.mask(service.metadata()), local.health().text(),
+					local.inSync(), local.checks().stream().map(CheckDescriptor::of).toList());
 		}
 
 	}
@@ -166,7 +167,8 @@ public record ClusterServicesDescriptor(Local local, Catalog catalog) implements
 		static InstanceDescriptor of(CatalogInstance instance) {
 			ServiceDefinition service = instance.service();
 			return new InstanceDescriptor(instance.member(), service.id(), service.address(), service.port(),
-					service.tags(), service.metadata(), instance.health().text(), instance.stale());
+					Secrets.mask(service.tags()), Secrets.mask(service.metadata()), instance.health().text(),
+					instance.stale());
 		}
 
 	}

@@ -13,6 +13,7 @@ import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.discovery.internal.registration.ApplicationService;
 import io.membership.discovery.internal.registration.UriHost;
+import io.membership.internal.Secrets;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
@@ -84,9 +85,10 @@ final class PrometheusTargets extends AbstractList<Map<String, Object>> implemen
 		labels.put("service", service.name());
 		labels.put("member", instance.member());
 		labels.put(META_LABEL_PREFIX + "health", instance.health().text());
-		labels.put(META_LABEL_PREFIX + "tags", "," + String.join(",", service.tags()) + ",");
-		metadata.forEach((key, value) -> labels
-			.put(META_LABEL_PREFIX + "metadata_" + INVALID_LABEL_CHARACTER.matcher(key).replaceAll("_"), value));
+		labels.put(META_LABEL_PREFIX + "tags", "," + String.join(",", Secrets.mask(service.tags())) + ",");
+		Secrets.mask(metadata)
+			.forEach((key, value) -> labels
+				.put(META_LABEL_PREFIX + "metadata_" + INVALID_LABEL_CHARACTER.matcher(key).replaceAll("_"), value));
 		return labels;
 	}
 

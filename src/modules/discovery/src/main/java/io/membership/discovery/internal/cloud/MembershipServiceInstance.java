@@ -8,6 +8,7 @@ import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.discovery.internal.registration.ApplicationService;
 import io.membership.discovery.internal.registration.UriHost;
+import io.membership.internal.Secrets;
 
 import org.springframework.cloud.client.ServiceInstance;
 
@@ -116,6 +117,13 @@ record MembershipServiceInstance(String instanceId, String serviceId, String hos
 	@Override
 	public Map<String, String> getMetadata() {
 		return this.metadata;
+	}
+
+	@Override
+	public String toString() {
+		return "MembershipServiceInstance[instanceId=" + this.instanceId + ", serviceId=" + this.serviceId + ", host="
+				+ this.host + ", port=" + this.port + ", secure=" + this.secure + ", metadata="
+				+ Secrets.mask(this.metadata) + "]";
 	}
 
 }

@@ -89,6 +89,12 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 			@DefaultValue("true") boolean followReadiness, @Nullable String healthGroup,
 			@DefaultValue("2s") Duration healthInterval, @DefaultValue("100ms") Duration deregisterDelay) {
 
+		/** Omits tags and metadata, which can hold secrets. */
+		@Override
+		public String toString() {
+			return "Registration[enabled=" + this.enabled + ", name=" + this.name + ", port=" + this.port + "]";
+		}
+
 	}
 
 	/**

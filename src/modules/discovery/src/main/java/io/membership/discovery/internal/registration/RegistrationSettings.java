@@ -35,4 +35,10 @@ public record RegistrationSettings(String name, @Nullable String id, String node
 		metadata = Map.copyOf(metadata);
 	}
 
+	/** Omits tags and metadata, which can hold secrets. */
+	@Override
+	public String toString() {
+		return "RegistrationSettings[name=" + this.name + ", port=" + this.port + "]";
+	}
+
 }
