@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
@@ -16,11 +16,13 @@ import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.gossip.JoinResult;
+import io.membership.spring.internal.TagExpressions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -150,7 +152,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	 * @param coalesce whether receivers may deliver only the latest event of that name
 	 * @param nodes names of the members that should answer the query; {@code null} for
 	 * all
-	 * @param tags tags that a member must have to answer, each as {@code name=expression}
+	 * @param tags tags that a member must have to answer, each as {@code name=value}
 	 * @param ack whether each matching member acknowledges the query
 	 * @param relayFactor number of other members that also relay each answer
 	 * @param timeout how long answers are accepted, up to a minute; {@code null} for a
@@ -162,17 +164,18 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	@RegisterReflectionForBinding({ PublishedEventDescriptor.class, QueryResultDescriptor.class })
 	public WebEndpointResponse<OperationResponseBody> send(@Selector String kind, String name, @Nullable String payload,
 			@Nullable Boolean coalesce, @Nullable List<String> nodes, @Nullable List<String> tags,
-			@Nullable Boolean ack, @Nullable Integer relayFactor, @Nullable Duration timeout) {
+			@Nullable Boolean ack, @Nullable Integer relayFactor, @Nullable String timeout) {
 		byte[] bytes = ((payload != null) ? payload : "").getBytes(StandardCharsets.UTF_8);
 		return EndpointResponses.okOrNotFound(() -> switch (kind) {
 			case "events" -> publishEvent(name, bytes, Boolean.TRUE.equals(coalesce));
 			case "queries" -> runQuery(
 					QueryRequest.of(name, bytes)
 						.toNodes((nodes != null) ? nodes : List.of())
-						.toTags(TagFilter.parse(tags))
+						.toTags(exactExpressions(TagFilter.parse(tags)))
 						.withAck(Boolean.TRUE.equals(ack))
 						.withRelayFactor((relayFactor != null) ? relayFactor : 0),
-					(timeout != null) ? timeout : requireSerfCluster().defaultQueryTimeout());
+					Objects.requireNonNullElse(DurationField.parse("timeout", timeout),
+							requireSerfCluster().defaultQueryTimeout()));
 			default -> null;
 		});
 	}
@@ -187,9 +190,6 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 			throw new BadRequestException("Names that begin with " + DefaultQueryRequest.INTERNAL_PREFIX
 					+ " are reserved for Serf's internal queries.", List.of());
 		}
-		if (request.tags().entrySet().stream().anyMatch((tag) -> isMasked(tag.getKey(), tag.getValue()))) {
-			throw new BadRequestException("A query cannot select members by a masked tag.", List.of());
-		}
 		if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(MAX_QUERY_TIMEOUT) > 0) {
 			throw new BadRequestException(
 					"The timeout must be positive and at most " + MAX_QUERY_TIMEOUT.toSeconds() + "s.", List.of());
@@ -202,16 +202,12 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 				result.refusals());
 	}
 
-	/**
-	 * Returns whether a query's filter refers to a tag whose value the endpoint masks.
-	 * Checking the expression alone is not enough: one that looks like a plain address
-	 * could match part of a member's masked URL, and the answers would reveal that URL
-	 * piece by piece.
-	 */
-	private boolean isMasked(String name, String expression) {
-		Stream<ClusterMember> members = requireSerfCluster().allMembers().stream();
-		return Stream.concat(Stream.of(expression), members.map((it) -> it.tags().getOrDefault(name, expression)))
-			.anyMatch((it) -> !this.endpoint.mask(Map.of(name, it)).containsValue(it));
+	/** Refuses masked tags, because the answers would confirm a guessed value. */
+	private Map<String, String> exactExpressions(Map<String, String> tags) {
+		if (!this.endpoint.mask(tags).equals(tags) || tags.containsValue(SanitizableData.SANITIZED_VALUE)) {
+			throw new BadRequestException("A query cannot select members by a masked tag.", List.of());
+		}
+		return TagExpressions.exactly(tags);
 	}
 
 	private Cluster requireSerfCluster() {

@@ -3,7 +3,6 @@ package io.membership.spring.internal.actuate;
 import java.util.List;
 import java.util.function.Supplier;
 
-import io.membership.internal.SafeText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -44,7 +43,7 @@ public final class EndpointResponses {
 			return badRequest(ex.toErrorDescriptor());
 		}
 		catch (IllegalArgumentException ex) {
-			return badRequest(new ErrorDescriptor(SafeText.of(String.valueOf(ex.getMessage())), List.of()));
+			return badRequest(new ErrorDescriptor(String.valueOf(ex.getMessage()), List.of()));
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
@@ -21,6 +22,7 @@ import io.membership.testing.JsonApi;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +35,8 @@ import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
@@ -58,11 +62,19 @@ class ClusterOperationsWebTests {
 
 	static final String SECRET = "hunter2";
 
+	@TempDir
+	private static Path directory;
+
 	@Autowired
 	private Cluster cluster;
 
 	@LocalServerPort
 	private int port;
+
+	@DynamicPropertySource
+	static void keyringFile(DynamicPropertyRegistry properties) {
+		properties.add("membership.encryption.keyring-file", () -> directory.resolve("keyring").toUri().toString());
+	}
 
 	@BeforeEach
 	void theMemberKnowsItself() {
@@ -182,7 +194,7 @@ class ClusterOperationsWebTests {
 	void aQueryIsSentAndAnswered() {
 		eventually(() -> {
 			String body = post("actuator/cluster/queries", "{\"name\": \"load\", \"payload\": \"cpu\", \"ack\": true, "
-					+ "\"nodes\": \"nobody,self\", \"tags\": \"role=^w\", \"timeout\": \"300ms\"}")
+					+ "\"nodes\": \"nobody,self\", \"tags\": \"role=web\", \"timeout\": \"300ms\"}")
 				.body();
 			assertThat(JsonPath.<List<String>>read(body, "$.acks")).containsExactly("self");
 			assertThat(JsonPath.<List<Object>>read(body, "$.answers")).hasSize(1);
@@ -196,11 +208,23 @@ class ClusterOperationsWebTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
 			value = { "{\"name\": \"_serf_ping\"}|reserved for Serf's internal queries",
 					"{\"name\": \"a\", \"timeout\": \"2m\"}|at most 60s",
+					"{\"name\": \"a\", \"timeout\": 2}|such as '2s'",
+					"{\"name\": \"a\", \"timeout\": \" 600 \"}|such as '600s'",
+					"{\"name\": \"a\", \"tags\": \"db-password=a\"}|masked tag",
 					"{\"name\": \"a\", \"tags\": \"role\"}|is not a tag" })
 	void anInvalidQueryIsABadRequest(String request, String error) {
 		HttpResponse<String> response = post("actuator/cluster/queries", request);
 		assertThat(response.statusCode()).isEqualTo(400);
 		assertThat(JsonPath.<String>read(response.body(), "$.error")).contains(error);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "role=we", "role=eb", "role=w.b", "role=web|db", "role=(" })
+	void aQueryMatchesTagsExactly(String tag) {
+		HttpResponse<String> response = post("actuator/cluster/queries",
+				"{\"name\": \"load\", \"ack\": true, \"tags\": \"" + tag + "\", \"timeout\": \"100ms\"}");
+		assertThat(response.statusCode()).isEqualTo(200);
+		assertThat(JsonPath.<List<String>>read(response.body(), "$.acks")).isEmpty();
 	}
 
 	@Test
@@ -261,7 +285,7 @@ class ClusterOperationsWebTests {
 	void noEndpointShowsAKey() {
 		for (String path : List.of("actuator/env", "actuator/configprops", "actuator/beans", "actuator/info",
 				"actuator/health", "actuator/cluster", "actuator/clusterkeys", "actuator/clusterdiagnosis")) {
-			assertThat(get(path).body()).as(path).isNotBlank().doesNotContain(KEY);
+			assertThat(get(path).body()).as(path).isNotBlank().doesNotContain(KEY, SECRET);
 		}
 	}
 

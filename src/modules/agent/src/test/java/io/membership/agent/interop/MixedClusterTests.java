@@ -129,7 +129,7 @@ class MixedClusterTests {
 			assertThat(all.get("acks").valueStream().map(JsonNode::asString)).containsExactlyInAnyOrder(names());
 			assertThat(answers(all)).containsOnlyKeys(names()).containsEntry("two", "load of two for cpu");
 			JsonNode some = actuator.post("cluster/queries", Map.of("name", "load", "payload", "cpu", "nodes",
-					"one,two,red", "tags", "dc=^west$", "timeout", "1500ms"));
+					"one,two,red", "tags", "dc=west", "timeout", "1500ms"));
 			assertThat(answers(some)).containsOnlyKeys("two", "red");
 			assertThat(some.get("acks")).isEmpty();
 		});

@@ -13,6 +13,7 @@ import io.membership.catalog.LocalServices;
 import io.membership.catalog.Maintenance;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
+import io.membership.catalog.internal.local.EntryBudget;
 import io.membership.catalog.internal.local.LocalServiceState;
 import io.membership.catalog.internal.local.Maintenances;
 import io.membership.internal.SafeText;
@@ -28,6 +29,14 @@ public final class DefaultLocalServices implements LocalServices {
 
 	DefaultLocalServices(ServiceDiscovery discovery) {
 		this.discovery = discovery;
+	}
+
+	/**
+	 * Checks the size of a service on the caller's thread.
+	 * @throws IllegalArgumentException if it is too large to be registered
+	 */
+	public void checkSize(ServiceDefinition service) {
+		new EntryBudget(this.discovery.limits()).checkWithinLimits(service);
 	}
 
 	@Override

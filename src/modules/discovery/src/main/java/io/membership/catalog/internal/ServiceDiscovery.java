@@ -85,6 +85,10 @@ public final class ServiceDiscovery implements AutoCloseable {
 		return new ServiceDiscovery(cluster, config, null);
 	}
 
+	CatalogConfig.Limits limits() {
+		return this.config.limits();
+	}
+
 	/**
 	 * Joins the catalog. The member announces its support with a tag (see
 	 * {@link StateChannel#TAG}).

@@ -15,11 +15,14 @@ import io.membership.discovery.ServiceEvent;
 import io.membership.discovery.ServiceHealthChangedEvent;
 import io.membership.discovery.ServiceRegisteredEvent;
 import io.membership.discovery.internal.cloud.MembershipInstanceListSupplier;
+import io.membership.discovery.internal.properties.MembershipServicesProperties;
 import io.membership.testing.JsonApi;
 import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.util.RawValue;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -48,6 +51,7 @@ import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
 import static io.membership.testing.TestApplications.httpPort;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /** Applications with real web servers that find each other over real sockets. */
 class ServiceDiscoveryTests {
@@ -95,6 +99,53 @@ class ServiceDiscoveryTests {
 			.endsWith((long) heard.of(ServiceEvent.class).size()));
 		assertThat(heard.of(InstancePreRegisteredEvent.class)).hasSize(1);
 		assertThat(heard.of(InstanceRegisteredEvent.class)).hasSize(1);
+	}
+
+	@Test
+	@Tag("ci")
+	void secretsInMetadataReachCallersButNoEndpointOrToString() {
+		String prefix = "membership.services.registration.";
+		ConfigurableApplicationContext shop = start("shop", prefix + "metadata.password=hunter2",
+				prefix + "metadata.db=jdbc:h2:mem:shop;password=hunter2", prefix + "metadata.prometheus-path=/metrics",
+				prefix + "tags=blue,token=hunter2", "membership.tags.secret=hunter2",
+				"management.endpoint.env.show-values=always", "management.endpoint.configprops.show-values=always");
+		awaitCallable(shop, "shop", 1);
+		for (String path : List.of("clusterservices", "clusterservices/prometheus", "env/" + prefix + "tags",
+				"env/" + prefix + "metadata.db", "configprops")) {
+			assertThat(get(httpPort(shop), "actuator/" + path).body()).as(path)
+				.contains("******")
+				.doesNotContain("hunter2");
+		}
+		ServiceInstance instance = shop.getBean(DiscoveryClient.class).getInstances("shop").get(0);
+		assertThat(instance.getMetadata()).containsEntry("password", "hunter2");
+		assertThat(List
+			.of(instance, shop.getBean(ServiceCatalog.class).instances("shop"), shop.getBean(Registration.class),
+					shop.getBean(MembershipServicesProperties.class))
+			.toString()).doesNotContain("hunter2");
+	}
+
+	@ParameterizedTest
+	@Tag("ci")
+	@CsvSource({ "8000, 1, metadata 'a' has 8000 bytes", "4096, 4096, exceeds the limit of 8192" })
+	void anApplicationThatIsTooLargeToRegisterDoesNotStart(int first, int second, String problem) {
+		String prefix = "membership.services.registration.metadata.";
+		assertThatException()
+			.isThrownBy(() -> start("shop", prefix + "a=" + "x".repeat(first), prefix + "b=" + "x".repeat(second)))
+			.withStackTraceContaining(problem);
+	}
+
+	@Test
+	@Tag("ci")
+	void theEndpointNamesTheInvalidFieldAndTheRemedy() {
+		int port = httpPort(start("shop", "management.endpoint.clusterservices.access=unrestricted"));
+		JsonApi endpoint = new JsonApi("http://127.0.0.1:" + port + "/actuator");
+		assertThat(endpoint
+			.send("POST", "clusterservices", Map.of("maintenance", true, "reason", "disk", "timeToLive", 600))
+			.body()).contains("timeToLive", "'600s'");
+		String key = "k".repeat(100);
+		assertThat(endpoint
+			.send("POST", "clusterservices/local/a", Map.of("port", 1, "metadata", key + "=" + "x".repeat(8000)))
+			.body()).contains(key, "8000 bytes", "4096", "Shorten it");
 	}
 
 	@Test

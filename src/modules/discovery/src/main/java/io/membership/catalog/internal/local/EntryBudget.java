@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * not distinguish a service in maintenance from an unhealthy one. Confined to the event
  * loop.
  */
-final class EntryBudget {
+public final class EntryBudget {
 
 	/** Published if the actual reason does not fit. */
 	private static final String SHORT_HEALTH_REASON = "out of rotation";
@@ -28,7 +28,7 @@ final class EntryBudget {
 	/** Bytes reserved for each service, including the short reason. */
 	private final Map<String, Integer> reservedBytesById = new HashMap<>();
 
-	EntryBudget(CatalogConfig.Limits limits) {
+	public EntryBudget(CatalogConfig.Limits limits) {
 		this.limits = limits;
 	}
 
@@ -36,7 +36,7 @@ final class EntryBudget {
 	 * Checks that a service can be registered.
 	 * @throws IllegalArgumentException if other members would reject it
 	 */
-	void checkWithinLimits(ServiceDefinition service) {
+	public void checkWithinLimits(ServiceDefinition service) {
 		checkWithinLimits(entryWithReason(SHORT_HEALTH_REASON, service, HealthStatus.CRITICAL));
 	}
 

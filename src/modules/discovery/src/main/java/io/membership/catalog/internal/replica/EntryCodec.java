@@ -1,5 +1,6 @@
 package io.membership.catalog.internal.replica;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
+import io.membership.internal.SafeText;
 import io.membership.internal.wire.ByteReader;
 import io.membership.internal.wire.ByteWriter;
 import io.membership.internal.wire.WireDrop;
@@ -83,6 +85,15 @@ public final class EntryCodec {
 	 * @throws IllegalArgumentException if other members would reject it
 	 */
 	public static byte[] encodeChecked(ServiceEntry entry, CatalogConfig.Limits limits) {
+		ServiceDefinition service = entry.service();
+		checkLength("The service ID", service.id());
+		checkLength("The service name", service.name());
+		checkLength("The service address", service.address());
+		service.tags().forEach((tag) -> checkLength("A service tag", tag));
+		service.metadata().forEach((key, value) -> {
+			checkLength("A metadata key", key);
+			checkLength("The value of the metadata '" + SafeText.of(key) + "'", value);
+		});
 		byte[] encoded = encode(entry);
 		if (encoded.length > limits.entryBytes()) {
 			throw new IllegalArgumentException("A service of " + encoded.length + " bytes exceeds the limit of "
@@ -95,6 +106,14 @@ public final class EntryCodec {
 			throw new IllegalArgumentException("A service cannot be published: " + ex.getMessage(), ex);
 		}
 		return encoded;
+	}
+
+	private static void checkLength(String field, String text) {
+		int bytes = text.getBytes(StandardCharsets.UTF_8).length;
+		if (bytes > MAX_TEXT_BYTES) {
+			throw new IllegalArgumentException(
+					field + " has " + bytes + " bytes, but the limit is " + MAX_TEXT_BYTES + ". Shorten it.");
+		}
 	}
 
 }

@@ -16,6 +16,7 @@ import io.membership.discovery.internal.actuate.ClusterServicesDescriptor.Servic
 import io.membership.discovery.internal.registration.UriHost;
 import io.membership.internal.SafeText;
 import io.membership.spring.internal.actuate.BadRequestException;
+import io.membership.spring.internal.actuate.DurationField;
 import io.membership.spring.internal.actuate.EndpointFutures;
 import org.jspecify.annotations.Nullable;
 
@@ -119,14 +120,15 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 	 */
 	@WriteOperation
 	public boolean maintain(boolean maintenance, @Nullable String id, @Nullable String reason,
-			@Nullable Duration timeToLive) {
+			@Nullable String timeToLive) {
 		LocalServices local = this.discovery.local();
 		if (id != null && local.service(id).isEmpty()) {
 			return false;
 		}
 		try {
 			if (maintenance) {
-				Maintenance begun = new Maintenance((reason != null) ? reason : "", timeToLive);
+				Maintenance begun = new Maintenance((reason != null) ? reason : "",
+						DurationField.parse("timeToLive", timeToLive));
 				EndpointFutures.await((id != null) ? local.startMaintenance(id, begun) : local.startMaintenance(begun),
 						OPERATION_TIMEOUT, FAILURE_MESSAGE);
 			}
@@ -137,7 +139,7 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 			return true;
 		}
 		catch (IllegalArgumentException ex) {
-			throw new BadRequestException(SafeText.of(String.valueOf(ex.getMessage())), List.of());
+			throw new BadRequestException(String.valueOf(ex.getMessage()), List.of());
 		}
 	}
 
@@ -168,7 +170,7 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 			return true;
 		}
 		catch (IllegalArgumentException ex) {
-			throw new BadRequestException(SafeText.of(String.valueOf(ex.getMessage())), List.of());
+			throw new BadRequestException(String.valueOf(ex.getMessage()), List.of());
 		}
 	}
 

@@ -1,6 +1,5 @@
 package io.membership.discovery.internal.actuate;
 
-import java.time.Duration;
 import java.util.List;
 
 import io.membership.spring.internal.actuate.EndpointResponses;
@@ -58,7 +57,7 @@ public final class ClusterServicesEndpointWebExtension implements AopInfrastruct
 	 */
 	@WriteOperation
 	public WebEndpointResponse<OperationResponseBody> maintain(boolean maintenance, @Nullable String id,
-			@Nullable String reason, @Nullable Duration timeToLive) {
+			@Nullable String reason, @Nullable String timeToLive) {
 		return EndpointResponses.respondOrBadRequest(
 				() -> noContentOrNotFound(this.endpoint.maintain(maintenance, id, reason, timeToLive)));
 	}

@@ -2,8 +2,6 @@ package io.membership.discovery.internal.cloud;
 
 import java.util.Map;
 
-import io.membership.internal.SafeText;
-
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -34,7 +32,7 @@ public final class ServiceRegistryEndpointWebExtension implements AopInfrastruct
 			return this.endpoint.setStatus(status);
 		}
 		catch (IllegalArgumentException ex) {
-			return new WebEndpointResponse<>(Map.of("error", SafeText.of(String.valueOf(ex.getMessage()))),
+			return new WebEndpointResponse<>(Map.of("error", String.valueOf(ex.getMessage())),
 					WebEndpointResponse.STATUS_BAD_REQUEST);
 		}
 	}

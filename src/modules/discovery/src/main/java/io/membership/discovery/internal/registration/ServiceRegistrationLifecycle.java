@@ -3,8 +3,10 @@ package io.membership.discovery.internal.registration;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.ConfigException;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.LocalServices;
+import io.membership.catalog.internal.DefaultLocalServices;
 import io.membership.gossip.Memberlist;
 import io.membership.internal.runtime.Futures;
 import io.membership.spring.internal.lifecycle.LifecyclePhases;
@@ -179,6 +181,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		if (this.registered || !this.running) {
 			return;
 		}
+		checkSize();
 		ApplicationContext serving = (this.service.webServerContext() != null) ? this.service.webServerContext()
 				: this.context;
 		HealthGroupMonitor created = (serving != null) ? HealthGroupMonitor.of(this.service, serving) : null;
@@ -200,6 +203,19 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 		}
 		logger.info("Registered as a service. name={} id={} port={}", this.service.settings().name(), this.service.id(),
 				this.service.port());
+	}
+
+	/** Fails the startup, because the registration is asynchronous and could only log. */
+	private void checkSize() {
+		try {
+			if (this.localServices instanceof DefaultLocalServices services) {
+				services.checkSize(this.service.registration().service());
+			}
+		}
+		catch (IllegalArgumentException ex) {
+			throw new ConfigException("services.registration", "the application is too large to be registered.",
+					String.valueOf(ex.getMessage()));
+		}
 	}
 
 	private synchronized void deregisterApplication() {
