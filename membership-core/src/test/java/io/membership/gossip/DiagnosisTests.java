@@ -237,6 +237,14 @@ class DiagnosisTests {
 	}
 
 	@Test
+	void anUnreachableIpv6SeedThatSeemsToEndInAPortGetsAdvice() {
+		SimulatedMember a = this.cluster.startMemberlist("a", seeds("fd00::4:7946"));
+		assertThat(diagnose(a).findings().toString()).contains("write [address]:port, as in [fd00::4]:7946");
+		assertThat(this.cluster.await(a.memberlist().join(List.of("fd00::4:7946"))).failures().get("fd00::4:7946"))
+			.contains("write [address]:port");
+	}
+
+	@Test
 	void aProviderWithoutAddressesIsReported() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withSeeds((seeds) -> seeds.withProvider(List::of)));

@@ -138,6 +138,12 @@ public final class Findings {
 			add(Rank.SYMPTOM, ALL_SEEDS_ARE_SELF, this.now);
 		}
 		for (SeedCheck.Seed seed : seeds) {
+			String brackets = JoinAddress.bracketAdvice(seed.configuredAddress);
+			if (brackets != null
+					&& seed.targets.stream().noneMatch((target) -> target.isSelf || target.tcpRoundTrip != null)) {
+				add(Rank.SYMPTOM, "The seed " + JoinAddress.describe(seed.configuredAddress)
+						+ " is read as an IPv6 address without a port.", brackets + ".");
+			}
 			if (seed.lookupError != null) {
 				add(Rank.SYMPTOM, "The seed " + JoinAddress.describe(seed.configuredAddress) + " leads to no address: "
 						+ seed.lookupError + ".", "Correct membership.join, or check the name server.");

@@ -241,6 +241,12 @@ final class JoinRun {
 			this.joiner.scheduleFollowUpPushPull();
 		}
 		Map<String, String> all = new LinkedHashMap<>(this.failures);
+		for (String seed : this.seeds) {
+			String brackets = (this.reachedCount == 0 && !all.isEmpty()) ? JoinAddress.bracketAdvice(seed) : null;
+			if (brackets != null) {
+				all.put(JoinAddress.describe(seed), brackets);
+			}
+		}
 		this.unansweredSeeds.forEach((seed) -> all.put(JoinAddress.describe(seed),
 				"no answer yet; the attempt continues in the background"));
 		this.onComplete

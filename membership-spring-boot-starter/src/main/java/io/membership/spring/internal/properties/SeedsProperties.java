@@ -18,8 +18,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * and ports of the records.
  * @param nameServers Comma-separated list of name servers for dns and srv, as host or
  * host:port. Defaults to the system's name servers.
- * @param file File with one address per line. The member reads it again at each attempt,
- * so another process can keep it up to date.
+ * @param file File with one address per line, or a comma-separated list. The member reads
+ * it again at each attempt, so another process can keep it up to date.
  * @param beans Whether the member also joins the members that SeedProvider beans of the
  * application find. Set it to false where the application must stay alone, as the test
  * starter does in tests.
