@@ -34,7 +34,7 @@ final class BindInterface {
 	 * lowest IPv6 address, skipping link-local addresses
 	 */
 	static InetAddress selectAddress(String name, @Nullable InetAddress configured) {
-		List<InetAddress> addresses = InterfaceAddresses.of(findInterface(name.strip()));
+		List<InetAddress> addresses = InterfaceAddresses.of(findInterface(name));
 		if (configured != null && !configured.isAnyLocalAddress()) {
 			if (!addresses.contains(configured)) {
 				throw new ConfigException(PROPERTY_NAME,

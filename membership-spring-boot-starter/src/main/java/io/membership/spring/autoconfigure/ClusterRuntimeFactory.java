@@ -30,6 +30,7 @@ import io.membership.internal.runtime.TransportFactory;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.context.ApplicationBeans;
 import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.context.PropertyBindHandler;
 import io.membership.spring.internal.context.SeedProviderFactory;
 import io.membership.spring.internal.context.UnresolvedPlaceholders;
 import io.membership.spring.internal.diagnostics.OccupiedDelegateException;
@@ -155,7 +156,8 @@ final class ClusterRuntimeFactory implements ApplicationListener<ApplicationRead
 	 * environment.
 	 */
 	private MemberlistConfig rebindIdentityConfig() {
-		MembershipProperties from = Binder.get(this.environment).bindOrCreate("membership", MembershipProperties.class);
+		MembershipProperties from = PropertyBindHandler.bind(this.environment, "membership",
+				MembershipProperties.class);
 		return new MembershipConfigMapper(from).mapIdentity(NodeName.of(from, this.environment));
 	}
 

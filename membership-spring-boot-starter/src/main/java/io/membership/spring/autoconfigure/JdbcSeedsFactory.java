@@ -62,7 +62,7 @@ final class JdbcSeedsFactory implements SeedProviderFactory, SmartInitializingSi
 		String label = this.properties.clusterName();
 		return new JdbcSeeds(this.dataSource,
 				new SeedSchema(jdbc.tableName(), jdbc.schema(), jdbc.platform(), initializes, this.context),
-				StringUtils.hasText(label) ? label.strip() : "default", jdbc.expiry());
+				StringUtils.hasText(label) ? label : "default", jdbc.expiry());
 	}
 
 	private void validateProperties(SeedsProperties.Jdbc jdbc) {
@@ -79,7 +79,7 @@ final class JdbcSeedsFactory implements SeedProviderFactory, SmartInitializingSi
 			throw new ConfigException("seeds.jdbc.expiry", jdbc.expiry() + " is too short.", "Set it to 3s or more.");
 		}
 		SettingRules.requirePositive("seeds.jdbc.expiry", jdbc.expiry());
-		String script = jdbc.schema().replace("@@platform@@", Objects.toString(jdbc.platform(), "").strip());
+		String script = jdbc.schema().replace("@@platform@@", Objects.toString(jdbc.platform(), ""));
 		boolean platformUnknown = jdbc.schema().contains("@@platform@@") && !StringUtils.hasText(jdbc.platform());
 		if (!platformUnknown && jdbc.initializeSchema() != SeedsProperties.InitializeSchema.NEVER
 				&& !this.context.getResource(script).exists()) {

@@ -17,7 +17,8 @@ import org.springframework.util.StringUtils;
  * the same after a restart. If the port is picked at random, a configured {@code
  * server.port} takes its place; without one, the name ends in a random suffix. A random
  * string also takes the place of a host name that many hosts have, such as {@code
- * localhost}. A random part changes with each restart.
+ * localhost}. A random part changes with each restart. An advertised port that differs
+ * from the bind port is appended.
  */
 final class NodeName {
 
@@ -37,10 +38,14 @@ final class NodeName {
 	static String of(MembershipProperties properties, Environment environment) {
 		String configured = properties.nodeName();
 		if (StringUtils.hasText(configured)) {
-			return configured.strip();
+			return configured;
 		}
 		String host = HostName.find();
 		String name = of(environment, host, properties.bindPort());
+		// Instances behind a port mapping can share a host name and a bind port.
+		if (properties.advertisePort() != 0 && properties.advertisePort() != properties.bindPort()) {
+			name += "-" + properties.advertisePort();
+		}
 		if (host.isEmpty()) {
 			logger.info("This host has no unique name, so the member is called {} until it restarts. "
 					+ "Set membership.node-name to a name that stays the same", name);

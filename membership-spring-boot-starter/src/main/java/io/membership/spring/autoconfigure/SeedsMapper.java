@@ -32,14 +32,14 @@ final class SeedsMapper {
 			List<AnnouncingSeedProvider> announcing) {
 		SeedsProperties seeds = from.seeds();
 		List<SeedProvider> providers = new ArrayList<>(seeds.beans() ? beans : List.of());
-		List<String> servers = PropertyValues.stripAndDropBlanks(seeds.nameServers());
-		for (String name : PropertyValues.stripAndDropBlanks(seeds.dns())) {
+		List<String> servers = seeds.nameServers();
+		for (String name : seeds.dns()) {
 			providers.add(PropertyValues.createOrRejectProperty("seeds.dns", "Write it as host or host:port.", () -> {
 				JoinAddress address = JoinAddress.parse(name, 0);
 				return DnsSeeds.ofAddresses(address.host(), address.port(), servers);
 			}));
 		}
-		for (String name : PropertyValues.stripAndDropBlanks(seeds.srv())) {
+		for (String name : seeds.srv()) {
 			providers.add(PropertyValues.createOrRejectProperty("seeds.srv", "Use a name with SRV records.",
 					() -> DnsSeeds.ofServices(name, servers)));
 		}

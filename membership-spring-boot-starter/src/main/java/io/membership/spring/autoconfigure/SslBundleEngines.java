@@ -63,7 +63,7 @@ final class SslBundleEngines implements TlsEngines {
 
 	private SslBundleEngines(String bundleName, SslProperties properties, SslBundles bundles) {
 		this.bundleName = bundleName;
-		this.peerName = StringUtils.hasText(properties.peerName()) ? properties.peerName().strip() : null;
+		this.peerName = StringUtils.hasText(properties.peerName()) ? properties.peerName() : null;
 		this.verifyPeerIdentity = this.peerName != null || properties.verifyAddress();
 		this.loadedBundle = loadBundle(bundles.getBundle(bundleName), 0);
 		bundles.addBundleUpdateHandler(bundleName, this::onBundleUpdate);
@@ -90,14 +90,14 @@ final class SslBundleEngines implements TlsEngines {
 		SslBundles all = bundles.getIfAvailable();
 		try {
 			if (all != null) {
-				return new SslBundleEngines(bundle.strip(), properties, all);
+				return new SslBundleEngines(bundle, properties, all);
 			}
 		}
 		catch (NoSuchSslBundleException ex) {
 			// The exception below reports the missing bundle.
 		}
-		throw new ConfigException(BUNDLE_PROPERTY, "there is no SSL bundle '" + bundle.strip() + "'.",
-				"Define it by spring.ssl.bundle.pem." + bundle.strip() + " or spring.ssl.bundle.jks." + bundle.strip()
+		throw new ConfigException(BUNDLE_PROPERTY, "there is no SSL bundle '" + bundle + "'.",
+				"Define it by spring.ssl.bundle.pem." + bundle + " or spring.ssl.bundle.jks." + bundle
 						+ ", or correct the name.");
 	}
 

@@ -93,7 +93,8 @@ class EffectiveSettingsTests {
 
 	@Test
 	void aMisspelledNameOverridesNothing() {
-		withDefaults(Map.of("membership.cluster-name", "${CLUSTER}")).withPropertyValues("membership.cluster.name=shop")
+		withDefaults(Map.of("membership.cluster-name", "${CLUSTER}"))
+			.withPropertyValues("membership.cluster.name=shop", "title=${membership.cluster.name}")
 			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("${CLUSTER}"));
 	}
 

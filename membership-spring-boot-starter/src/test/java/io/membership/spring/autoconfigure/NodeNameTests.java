@@ -1,9 +1,11 @@
 package io.membership.spring.autoconfigure;
 
 import io.membership.gossip.MemberlistConfig;
+import io.membership.spring.internal.properties.MembershipProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -19,6 +21,20 @@ class NodeNameTests {
 	void theNameCombinesApplicationHostAndPortAndSurvivesARestart() {
 		assertThat(NodeName.of(this.environment, "host-1.example", 7946)).isEqualTo("orders-host-1.example-7946")
 			.isEqualTo(NodeName.of(this.environment, "host-1.example", 7946));
+	}
+
+	@Test
+	void instancesThatDifferInEitherPortHaveDifferentNames() {
+		assertThat(nameWithPorts(7946, 17946)).endsWith("-7946-17946");
+		assertThat(nameWithPorts(7947, 17946)).endsWith("-7947-17946");
+		assertThat(nameWithPorts(7946, 7946)).endsWith("-7946").doesNotEndWith("-7946-7946");
+	}
+
+	private String nameWithPorts(int bindPort, int advertisePort) {
+		this.environment.setProperty("membership.bind-port", bindPort);
+		this.environment.setProperty("membership.advertise-port", advertisePort);
+		return NodeName.of(Binder.get(this.environment).bindOrCreate("membership", MembershipProperties.class),
+				this.environment);
 	}
 
 	@Test

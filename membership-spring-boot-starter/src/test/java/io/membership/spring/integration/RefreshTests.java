@@ -53,7 +53,7 @@ class RefreshTests {
 		one.replaceTags(Map.of("role", "web", "zone", "a", "leader", "yes")).join();
 		await("the tags").until(() -> tags(two, "one").containsKey("leader"));
 
-		refresh("one", "membership.tags.role=db", "membership.tags.rack=7", "membership.probe.interval=3s");
+		refresh("one", "membership.tags.role=db ", "membership.tags.rack=7\t", "membership.probe.interval=3s");
 		await("the changed tags")
 			.until(() -> tags(two, "one").equals(Map.of("role", "db", "rack", "7", "leader", "yes")));
 		assertThat(output).contains("take effect after a restart: membership.probe.interval")

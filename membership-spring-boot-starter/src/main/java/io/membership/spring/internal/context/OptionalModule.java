@@ -44,8 +44,8 @@ record OptionalModule(String artifactId, List<String> propertyPrefixes, List<Str
 		Map<String, String> settings = binder
 			.bind(prefix, Bindable.mapOf(String.class, String.class), new IgnoreErrorsBindHandler())
 			.orElse(Map.of());
-		String access = settings.getOrDefault("access", "").replace('_', '-');
-		if (access.equalsIgnoreCase("none") || Setting.isFalse(settings.getOrDefault("enabled", ""))) {
+		String access = settings.getOrDefault("access", "").strip();
+		if (access.equalsIgnoreCase("none") || PropertyValues.isBoolean(settings.getOrDefault("enabled", ""), false)) {
 			return;
 		}
 		String subject = "the endpoint '" + id + "'";

@@ -15,6 +15,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.NativeDetector;
@@ -26,11 +28,16 @@ import org.springframework.core.env.PropertySource;
 /**
  * Reports the {@code membership.*} settings that Spring Boot would ignore silently:
  * unknown keys, values of the wrong shape, and keys whose module is missing or which
- * belong to the other protocol. An unknown key is a warning, unless it concerns security;
- * the others fail the startup. Values are never reported. Unknown keys are detected only
- * if the configuration metadata is complete.
+ * belong to the other protocol. An unknown key is a warning, so that a rollback starts,
+ * unless it is a near miss or concerns security; the others fail the startup. Values are
+ * never reported. Unknown keys are detected only if the configuration metadata is
+ * complete.
+ * <p>
+ * It also installs the {@link PropertyBindHandler}, because a factory post-processor
+ * exists before any properties are bound.
  */
-public final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrastructureBean {
+public final class PropertyCheck
+		implements BeanFactoryPostProcessor, ConfigurationPropertiesBindHandlerAdvisor, AopInfrastructureBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(PropertyCheck.class);
 
@@ -57,6 +64,11 @@ public final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrast
 		}
 	}
 
+	@Override
+	public BindHandler apply(BindHandler handler) {
+		return new PropertyBindHandler(handler);
+	}
+
 	/**
 	 * Checks all settings.
 	 * @return the warnings
@@ -65,6 +77,10 @@ public final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrast
 	List<String> checkSettings(ClassLoader classes) {
 		List<Setting> settings = Setting.findEffective(this.environment);
 		PropertyNames names = new PropertyNames(classes);
+		if (!names.isComplete()) {
+			logger.info("Misspelled membership.* properties are not detected, because jackson-core or a module's "
+					+ "spring-configuration-metadata.json is missing, as in a shaded jar");
+		}
 		List<String> unchecked = new ArrayList<>(TEST_TOOL_PREFIXES);
 		for (OptionalModule module : OptionalModule.ALL) {
 			if (!module.isPresent(classes)) {
@@ -124,6 +140,11 @@ public final class PropertyCheck implements BeanFactoryPostProcessor, AopInfrast
 				&& PropertyNames.typoDistance(setting, nearest) < 300)) {
 			throw new ConfigException(setting.name(),
 					"there is no such property, and ignoring it could leave the cluster unprotected.", suggestion);
+		}
+		String intended = names.findNearMiss(setting);
+		if (intended != null) {
+			throw new ConfigException(setting.name(), "there is no such property, and it looks like a typo.",
+					"Write membership." + intended + ", or rename the key if it is the application's own.");
 		}
 		warnings.add("The property " + setting + " is unknown and is ignored. " + suggestion + " It is set by "
 				+ setting.origin() + ".");

@@ -1,22 +1,18 @@
 package io.membership.spring.internal.context;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import io.membership.ConfigException;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.core.io.Resource;
-import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.util.ClassUtils;
 
 /**
  * The valid property names, without {@code membership.}. They are read from the
@@ -24,16 +20,7 @@ import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
  */
 final class PropertyNames {
 
-	/**
-	 * The start of a property or group, as the annotation processor writes it. Jackson is
-	 * not used, because it would slow down startup.
-	 */
-	private static final Pattern METADATA_ITEM_PATTERN = Pattern
-		.compile("\"name\": \"membership\\.([^\"]+)\",\\s*\"type\": \"([^\"]+)\"");
-
 	private static final String LIST_TYPE = "java\\.util\\.(List|Set).*";
-
-	private static final String METADATA_LOCATION = "classpath*:META-INF/spring-configuration-metadata.json";
 
 	private final Map<String, String> typesByName = new TreeMap<>();
 
@@ -46,17 +33,8 @@ final class PropertyNames {
 	private final boolean complete;
 
 	PropertyNames(ClassLoader classes) {
-		try {
-			for (Resource resource : new PathMatchingResourcePatternResolver(classes).getResources(METADATA_LOCATION)) {
-				// Decode the bytes in one step. Spring Boot's own metadata is large, and
-				// reading it through a Reader would copy it several times.
-				METADATA_ITEM_PATTERN.matcher(new String(resource.getContentAsByteArray(), StandardCharsets.UTF_8))
-					.results()
-					.forEach((item) -> addProperty(item.group(1), item.group(2)));
-			}
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Failed to read the configuration metadata", ex);
+		if (ClassUtils.isPresent("tools.jackson.core.JsonParser", PropertyNames.class.getClassLoader())) {
+			PropertyMetadata.forEach(classes, this::addProperty);
 		}
 		this.typesByName.keySet().removeAll(this.groups);
 		this.complete = contains("enabled") && OptionalModule.ALL.stream()
@@ -69,6 +47,10 @@ final class PropertyNames {
 		for (int dot = name.indexOf('.'); dot > 0; dot = name.indexOf('.', dot + 1)) {
 			this.groups.add(name.substring(0, dot));
 		}
+	}
+
+	boolean isComplete() {
+		return this.complete;
 	}
 
 	/** Returns whether there is a property or a group with this name. */
@@ -88,7 +70,8 @@ final class PropertyNames {
 	boolean isUsed(Setting setting, List<Setting> all) {
 		return !isUnknown(setting) && this.groups.stream()
 			.filter((group) -> setting.elementsAfter(group) != null && contains(group + ".enabled"))
-			.noneMatch((group) -> Setting.matches(group + ".enabled", all, (flag) -> Setting.isFalse(flag.value())));
+			.noneMatch((group) -> Setting.matches(group + ".enabled", all,
+					(flag) -> PropertyValues.isBoolean(flag.value(), false)));
 	}
 
 	/**
@@ -131,6 +114,33 @@ final class PropertyNames {
 
 	static boolean isIndex(List<String> elements) {
 		return elements.size() == 1 && elements.get(0).matches("\\d+");
+	}
+
+	/**
+	 * Returns the property that a setting would bind to but for one typo or its
+	 * punctuation, or {@code null}. Two typos can already make the name of a later
+	 * release, such as {@code min-delay} beside {@code max-delay}, and another first
+	 * letter makes another word, such as {@code coin}.
+	 */
+	@Nullable String findNearMiss(Setting setting) {
+		List<String> elements = setting.nameElements();
+		for (int length = elements.size(); length > 0; length--) {
+			String written = String.join("", elements.subList(0, length));
+			for (Map.Entry<String, String> property : this.typesByName.entrySet()) {
+				String valid = property.getKey().replaceAll("[-.]", "");
+				if (written.regionMatches(0, valid, 0, 1) && isAtMostOneTypo(written, valid)
+						&& hasShape(property.getValue(), setting, elements.subList(length, elements.size()))) {
+					return property.getKey();
+				}
+			}
+		}
+		return null;
+	}
+
+	/** Swapping two letters takes two edits, but is one typo. */
+	private static boolean isAtMostOneTypo(String written, String valid) {
+		boolean sameLetters = Arrays.equals(written.chars().sorted().toArray(), valid.chars().sorted().toArray());
+		return levenshteinDistance(written, valid) <= (sameLetters ? 2 : 1);
 	}
 
 	/** Returns the valid name that is nearest to an unknown one. */

@@ -17,7 +17,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.context.properties.bind.BindException;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
@@ -73,8 +72,8 @@ public final class PropertyRefresher {
 				logger.info("These changed properties take effect after a restart: {}", later);
 			}
 			if (this.node.memberlist().isRunning()) {
-				MembershipProperties bound = Binder.get(this.environment)
-					.bindOrCreate("membership", MembershipProperties.class);
+				MembershipProperties bound = PropertyBindHandler.bind(this.environment, "membership",
+						MembershipProperties.class);
 				this.keyringRefresher.applyKeys(bound.encryption());
 				this.node.cluster().ifPresent((cluster) -> applyChangedTags(cluster, bound.tags()));
 			}

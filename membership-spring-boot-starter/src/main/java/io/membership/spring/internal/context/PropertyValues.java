@@ -2,17 +2,42 @@ package io.membership.spring.internal.context;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import io.membership.ConfigException;
 import io.membership.internal.SafeText;
 
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.convert.ConversionFailedException;
+import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /** Validates property values for the starter and its modules. */
 public final class PropertyValues {
 
 	private PropertyValues() {
+	}
+
+	/**
+	 * Binds a boolean property, given its full name, and fails if it is not a boolean.
+	 */
+	public static boolean isEnabled(Environment environment, String name, boolean ifMissing) {
+		return Binder.get(environment, new PropertyBindHandler(BindHandler.DEFAULT))
+			.bind(name, Boolean.class)
+			.orElseGet(() -> ifMissing);
+	}
+
+	/** Returns whether Spring converts a text, which may be anything, to this boolean. */
+	public static boolean isBoolean(String text, boolean expected) {
+		try {
+			return Objects.equals(DefaultConversionService.getSharedInstance().convert(text, Boolean.class), expected);
+		}
+		catch (ConversionFailedException ex) {
+			return false;
+		}
 	}
 
 	/**

@@ -2,7 +2,6 @@ package io.membership.spring.internal.context;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -159,11 +158,7 @@ public record Setting(List<String> nameElements, ConfigurationProperty property,
 	}
 
 	boolean isEmptyOrFalse() {
-		return this.value.isEmpty() || isFalse(this.value);
-	}
-
-	static boolean isFalse(String value) {
-		return List.of("false", "off", "no", "0").contains(value.toLowerCase(Locale.ROOT));
+		return this.value.isEmpty() || PropertyValues.isBoolean(this.value, false);
 	}
 
 	@Override

@@ -12,6 +12,8 @@ import java.util.Map;
 import io.membership.ConfigException;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.mock.env.MockEnvironment;
@@ -79,16 +83,41 @@ class PropertyCheckTests {
 			membership.bind.port=s3cret | membership.bind-port
 			membership.joins[0]=s3cret | membership.join
 			membership.probe.intervall=s3cret | membership.probe.interval
-			membership.dns=s3cret | membership.seeds.dns
-			membership.seeds.join=s3cret | membership.join
+			membership.probe.itnerval=s3cret | membership.probe.interval
+			membership.tag.zone=s3cret | membership.tags
+			membership.enable=s3cret | membership.enabled
+			membership.seed.dns[1]=s3cret | membership.seeds.dns
+			MEMBERSHIP_TAG_ZONE=s3cret | membership.tags
 			membership.seeds.retry.enabeld=s3cret | membership.seeds.retry.enabled
 			MEMBERSHIP_CLUSTER_NAMES=s3cret | membership.cluster-name
+			""")
+	void aNearMissFailsStartupWithTheValidName(String property, String valid) {
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(property))
+			.withMessageContaining("Write " + valid + ",")
+			.withMessageNotContaining("s3cret");
+	}
+
+	/** Keys of the application, of other programs, and of a later release. */
+	@ParameterizedTest
+	@ValueSource(strings = { "membership.fee=10", "membership.coin=a", "membership.timeout=1s", "membership.tax.rate=1",
+			"MEMBERSHIP_TAG=1.2", "MEMBERSHIP_VERSION=1.2", "MEMBERSHIP_SERVICE_URL=a", "membership.members.min=1",
+			"membership.seeds.retry.min-delay=1s", "membership.probe.interval-jitter=1s",
+			"membership.links.enabled=true" })
+	void anUnrelatedKeyIsOnlyReported(String property) {
+		assertThat(check(property)).singleElement().asString().contains("is unknown");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			membership.dns=s3cret | membership.seeds.dns
+			membership.seeds.join=s3cret | membership.join
+			MEMBERSHIP_MY_CLUSTER_NAME=s3cret | membership.cluster-name
 			""")
 	void anUnknownKeyIsReportedWithItsOriginAndTheNearestName(String property, String nearest) {
 		assertThat(check(property)).singleElement()
 			.asString()
 			.contains("is unknown", "The nearest valid name is " + nearest + ". It is set by ")
-			.containsPattern("mockProperties|MEMBERSHIP_CLUSTER_NAMES")
+			.containsPattern("mockProperties|MEMBERSHIP_MY_CLUSTER_NAME")
 			.doesNotContain("s3cret");
 	}
 
@@ -142,7 +171,8 @@ class PropertyCheckTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "MEMBERSHIP", "MEMBERSHIP_SEEDS", "MEMBERSHIP_SSL", "MEMBERSHIP_RPC" })
+	@ValueSource(strings = { "MEMBERSHIP", "MEMBERSHIP_SEEDS", "MEMBERSHIP_SSL", "MEMBERSHIP_RPC", "MEMBERSHIP_TAG",
+			"MEMBERSHIP_BIN" })
 	void theVariablesOfAKubernetesServiceAreHarmless(String service) {
 		assertThat(check("""
 				#_PORT=tcp://10.0.0.1:7946 #_SERVICE_HOST=10.0.0.1 #_SERVICE_PORT=7946 #_SERVICE_PORT_GOSSIP_UDP=7946 \
@@ -163,11 +193,27 @@ class PropertyCheckTests {
 	}
 
 	@Test
-	void withoutMetadataNoKeyIsUnknown() throws IOException {
+	void metadataIsReadInAnyLayoutAndOrder(@TempDir Path folder) throws IOException {
+		Files.writeString(
+				Files.createDirectory(folder.resolve("META-INF")).resolve("spring-configuration-metadata.json"),
+				"""
+						{"properties":[{"type":"java.lang.Boolean","deprecation":{"name":"a"},"name":"membership.enabled"},
+						{"description":"A \\"}\\".","name":"membership.join","defaultValue":["a"],"type":"java.util.List<java.lang.String>"}]}""");
+		try (URLClassLoader classes = new URLClassLoader(new URL[] { folder.toUri().toURL() }, null)) {
+			PropertyCheck check = new PropertyCheck(
+					new MockEnvironment().withProperty("membership.join[0]", "a").withProperty("membership.fee", "1"));
+			assertThat(check.checkSettings(classes)).singleElement().asString().contains("membership.fee is unknown");
+		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void withoutMetadataNoKeyIsUnknownAndTheLogSaysSo(CapturedOutput output) throws IOException {
 		MockEnvironment environment = new MockEnvironment().withProperty("membership.encryption.keys", "a");
 		try (URLClassLoader shaded = new URLClassLoader(new URL[0], null)) {
 			assertThat(new PropertyCheck(environment).checkSettings(shaded)).isEmpty();
 		}
+		assertThat(output).contains("Misspelled membership.* properties are not detected");
 	}
 
 	@Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.membership.spring.internal.context.PropertyValues;
 import io.membership.spring.internal.context.Setting;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,7 +67,7 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 	}
 
 	private static void applyDefaults(ConfigurableEnvironment environment) {
-		if (!environment.getProperty(ENABLED_PROPERTY, Boolean.class, true)) {
+		if (!PropertyValues.isEnabled(environment, ENABLED_PROPERTY, true)) {
 			return;
 		}
 		logger.info("Applying the membership test defaults: loopback address, free port, no seeds and no encryption. "

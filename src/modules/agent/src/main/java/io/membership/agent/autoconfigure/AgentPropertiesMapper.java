@@ -27,9 +27,8 @@ final class AgentPropertiesMapper {
 		EventHandlerProperties handler = from.eventHandler();
 		EventHandlerSettings handling = PropertyValues.createOrRejectProperty("event-handler",
 				"Correct the setting that is named above, or remove it.",
-				() -> new EventHandlerSettings(handler.shell(), handler.timeout(),
-						PropertyValues.stripAndDropBlanks(handler.environment())));
-		List<EventHandlerSpec> specs = PropertyValues.stripAndDropBlanks(from.eventHandlers())
+				() -> new EventHandlerSettings(handler.shell(), handler.timeout(), handler.environment()));
+		List<EventHandlerSpec> specs = from.eventHandlers()
 			.stream()
 			.map((text) -> PropertyValues.createOrRejectProperty("event-handlers",
 					"Write it as [FILTER=]SCRIPT, for example user:reindex=./reindex.sh.",
@@ -53,10 +52,8 @@ final class AgentPropertiesMapper {
 		if (!StringUtils.hasText(name)) {
 			return null;
 		}
-		String stripped = name.strip();
 		return PropertyValues.createOrRejectProperty("seeds.mdns", "Use a name such as shop, the same on all members.",
-				() -> new MdnsDiscovery(stripped,
-						StringUtils.hasText(networkInterface) ? networkInterface.strip() : null));
+				() -> new MdnsDiscovery(name, StringUtils.hasText(networkInterface) ? networkInterface : null));
 	}
 
 }

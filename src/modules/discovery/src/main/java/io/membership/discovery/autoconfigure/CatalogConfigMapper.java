@@ -49,7 +49,7 @@ final class CatalogConfigMapper {
 		if (!StringUtils.hasText(properties.url())) {
 			return List.of();
 		}
-		return List.of(new ConsulCatalogBackend(member, new ConsulConfig(parseConsulUrl(properties.url().strip()),
+		return List.of(new ConsulCatalogBackend(member, new ConsulConfig(parseConsulUrl(properties.url()),
 				properties.token(), properties.timeout(), properties.timeToLive(), properties.deregisterAfter())));
 	}
 

@@ -7,6 +7,7 @@ import io.membership.discovery.internal.cloud.DiscoveryClientSeeds;
 import io.membership.discovery.internal.cloud.OtherRegistries;
 import io.membership.discovery.internal.properties.MembershipDiscoverySeedsProperties;
 import io.membership.seeds.internal.AnnouncingSeedProvider;
+import io.membership.spring.internal.context.PropertyValues;
 import io.membership.spring.internal.context.SeedProviderFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,6 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.StringUtils;
 
 /** Maps the property {@code seeds.discovery-client} to a seed provider. */
 final class DiscoveryClientSeedsFactory implements SeedProviderFactory, SmartInitializingSingleton,
@@ -37,10 +37,8 @@ final class DiscoveryClientSeedsFactory implements SeedProviderFactory, SmartIni
 		MembershipDiscoverySeedsProperties from = this.context.getBean(MembershipDiscoverySeedsProperties.class);
 		List<String> services = from.discoveryClient()
 			.stream()
-			.filter(StringUtils::hasText)
-			.map(String::strip)
-			.filter((service) -> !service.equalsIgnoreCase("false"))
-			.map((service) -> service.equalsIgnoreCase("true")
+			.filter((service) -> !PropertyValues.isBoolean(service, false))
+			.map((service) -> PropertyValues.isBoolean(service, true)
 					? this.context.getEnvironment().getProperty("spring.application.name", "application") : service)
 			.toList();
 		if (services.isEmpty()) {

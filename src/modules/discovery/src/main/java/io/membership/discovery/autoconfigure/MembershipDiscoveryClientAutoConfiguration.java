@@ -14,6 +14,7 @@ import io.membership.discovery.internal.cloud.UnusableInstances;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
 import io.membership.discovery.internal.registration.ApplicationService;
 import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.context.ConditionalOnSwitch;
 import reactor.core.publisher.Flux;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -21,7 +22,6 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
@@ -52,7 +52,7 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	@ConditionalOnProperty(name = "spring.cloud.discovery.blocking.enabled", matchIfMissing = true)
+	@ConditionalOnSwitch(name = "spring.cloud.discovery.blocking.enabled", matchIfMissing = true)
 	MembershipDiscoveryClient membershipDiscoveryClient(ServiceCatalog catalog,
 			MembershipServicesProperties properties) {
 		return new MembershipDiscoveryClient(catalog, properties.discoveryOrder(), properties.selector());
@@ -74,7 +74,7 @@ public final class MembershipDiscoveryClientAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(Flux.class)
-	@ConditionalOnProperty(name = "spring.cloud.discovery.reactive.enabled", matchIfMissing = true)
+	@ConditionalOnSwitch(name = "spring.cloud.discovery.reactive.enabled", matchIfMissing = true)
 	static class ReactiveConfiguration {
 
 		@Bean

@@ -6,9 +6,12 @@ import java.util.Set;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.internal.ServiceDiscovery;
+import io.membership.spring.internal.context.PropertyValues;
+import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.Ordered;
@@ -25,9 +28,6 @@ final class MissingCatalogFailureAnalyzer extends AbstractFailureAnalyzer<NoSuch
 	private static final Set<Class<?>> CATALOG_BEAN_TYPES = Set.of(ServiceCatalog.class, LocalServices.class,
 			ServiceDiscovery.class);
 
-	private static final List<Requirement> REQUIRED_PROPERTIES = List.of(new Requirement("membership.enabled", "true"),
-			new Requirement("membership.protocol", "serf"), new Requirement("membership.services.enabled", "true"));
-
 	private final Environment environment;
 
 	MissingCatalogFailureAnalyzer(Environment environment) {
@@ -40,21 +40,28 @@ final class MissingCatalogFailureAnalyzer extends AbstractFailureAnalyzer<NoSuch
 		if (type == null || !CATALOG_BEAN_TYPES.contains(type) || cause.getNumberOfBeansFound() > 0) {
 			return null;
 		}
-		for (Requirement required : REQUIRED_PROPERTIES) {
-			String value = this.environment.getProperty(required.property(), required.value());
-			if (!required.value().equalsIgnoreCase(value)) {
-				String setting = required.property() + "=" + value;
-				return new FailureAnalysis(
-						"There is no bean of type " + type.getName() + ": " + setting + " disables service discovery.",
-						"Remove " + setting + ", or inject an ObjectProvider<" + type.getSimpleName()
-								+ "> where the bean may be missing.",
-						cause);
-			}
+		String property = findDisablingProperty();
+		if (property == null) {
+			return null;
 		}
-		return null;
+		String setting = property + "=" + this.environment.getProperty(property);
+		return new FailureAnalysis(
+				"There is no bean of type " + type.getName() + ": " + setting + " disables service discovery.",
+				"Remove " + setting + ", or inject an ObjectProvider<" + type.getSimpleName()
+						+ "> where the bean may be missing.",
+				cause);
 	}
 
-	private record Requirement(String property, String value) {
+	private @Nullable String findDisablingProperty() {
+		for (String property : List.of("membership.enabled", "membership.services.enabled")) {
+			if (!PropertyValues.isEnabled(this.environment, property, true)) {
+				return property;
+			}
+		}
+		Protocol protocol = Binder.get(this.environment)
+			.bind("membership.protocol", Protocol.class)
+			.orElse(Protocol.SERF);
+		return (protocol != Protocol.SERF) ? "membership.protocol" : null;
 	}
 
 }

@@ -38,10 +38,10 @@ final class RegistrationSettingsMapper {
 		}
 		String address = validateAddress(firstNonBlank(properties.address(), serverAddress(environment)));
 		return new RegistrationSettings(name.isEmpty() ? DEFAULT_NAME : name,
-				StringUtils.hasText(properties.id()) ? properties.id().strip() : null, cluster.memberlist().name(),
-				address, properties.port(), isSecure(properties.scheme(), environment), properties.tags(),
+				StringUtils.hasText(properties.id()) ? properties.id() : null, cluster.memberlist().name(), address,
+				properties.port(), isSecure(properties.scheme(), environment), properties.tags(),
 				buildMetadata(properties, environment, cluster), properties.followReadiness(),
-				StringUtils.hasText(properties.healthGroup()) ? properties.healthGroup().strip() : null,
+				StringUtils.hasText(properties.healthGroup()) ? properties.healthGroup() : null,
 				properties.healthInterval(), properties.deregisterDelay());
 	}
 
@@ -80,7 +80,7 @@ final class RegistrationSettingsMapper {
 
 	private static String firstNonBlank(@Nullable String first, @Nullable String second) {
 		if (StringUtils.hasText(first)) {
-			return first.strip();
+			return first;
 		}
 		return StringUtils.hasText(second) ? second.strip() : "";
 	}

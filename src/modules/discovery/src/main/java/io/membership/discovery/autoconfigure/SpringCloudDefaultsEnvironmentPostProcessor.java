@@ -5,9 +5,11 @@ import java.util.Map;
 import io.membership.discovery.internal.properties.MembershipDiscoverySeedsProperties;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
 import io.membership.spring.internal.context.NeverRefreshable;
+import io.membership.spring.internal.context.PropertyValues;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.env.DefaultPropertiesPropertySource;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -38,7 +40,7 @@ final class SpringCloudDefaultsEnvironmentPostProcessor implements EnvironmentPo
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-		if (!environment.getProperty("membership.enabled", Boolean.class, true)) {
+		if (!PropertyValues.isEnabled(environment, "membership.enabled", true)) {
 			return;
 		}
 		ClassLoader classes = application.getClassLoader();
@@ -46,12 +48,14 @@ final class SpringCloudDefaultsEnvironmentPostProcessor implements EnvironmentPo
 		String source = environment.containsProperty(ZONE_METADATA_PROPERTY) ? ZONE_METADATA_PROPERTY
 				: ZONE_TAG_PROPERTY;
 		if (ClassUtils.isPresent(LOAD_BALANCER_CLASS, classes)
-				&& environment.getProperty("membership.services.enabled", Boolean.class, true)
+				&& PropertyValues.isEnabled(environment, "membership.services.enabled", true)
 				&& environment.containsProperty(source) && !environment.containsProperty(LOAD_BALANCER_ZONE_PROPERTY)
 				&& !eurekaSuppliesZone(environment, classes)) {
-			// Use a placeholder instead of reading the zone here, so that an invalid
-			// value is reported later, as an error in the original property.
-			DefaultPropertiesPropertySource.addOrMerge(Map.of(LOAD_BALANCER_ZONE_PROPERTY, "${" + source + "}"),
+			// Prefer a placeholder, because the value may yet be decrypted or refreshed.
+			// But a placeholder keeps whitespace that the registered zone does not have.
+			String zone = Binder.get(environment).bind(source, String.class).orElseGet(() -> "");
+			String value = zone.equals(zone.strip()) ? "${" + source + "}" : zone.strip();
+			DefaultPropertiesPropertySource.addOrMerge(Map.of(LOAD_BALANCER_ZONE_PROPERTY, value),
 					environment.getPropertySources());
 		}
 	}

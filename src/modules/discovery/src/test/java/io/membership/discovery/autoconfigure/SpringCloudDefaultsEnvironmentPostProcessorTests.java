@@ -50,6 +50,13 @@ class SpringCloudDefaultsEnvironmentPostProcessorTests {
 	}
 
 	@Test
+	void theZoneIsStrippedLikeTheTag() {
+		this.environment.setProperty("membership.tags.zone", "a \r");
+		process(new SpringApplication());
+		assertThat(this.environment.getProperty(PROPERTY)).isEqualTo("a");
+	}
+
+	@Test
 	void theZoneMetadataOverridesTheTagAsInTheRegistration() {
 		this.environment.setProperty("membership.services.registration.metadata.zone", "b");
 		process(new SpringApplication());
