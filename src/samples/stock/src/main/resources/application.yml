@@ -15,7 +15,6 @@ membership:
   profile: local
   # Changed prices reach all instances, and the caches of the shop.
   remote-events:
-    enabled: true
     cache-scope: shop
 
 stock:

@@ -4,11 +4,13 @@ import java.lang.management.ManagementFactory;
 
 import io.membership.spring.OnQuery;
 
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
 
 /** Answers the {@code load} query, which any member or its console can send. */
 @Component
+@ConditionalOnProperty(name = "membership.protocol", havingValue = "serf", matchIfMissing = true)
 class LoadQueryHandler {
 
 	@OnQuery("load")

@@ -34,9 +34,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 
 import static io.membership.testing.Eventually.await;
@@ -228,6 +230,7 @@ class SlowListenerTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, MembershipMetricsAutoConfiguration.class,
 			MembershipHealthContributorAutoConfiguration.class })
+	@Import(FailingHandler.class)
 	static class Application {
 
 		final List<UserEvent> userEvents = Collections.synchronizedList(new ArrayList<>());
@@ -259,11 +262,6 @@ class SlowListenerTests {
 			this.changes.add(event);
 		}
 
-		@OnUserEvent("bad")
-		void bad(UserEvent event) {
-			throw new IllegalStateException("of the application");
-		}
-
 		List<MemberEvent> about(String name) {
 			synchronized (this.changes) {
 				return this.changes.stream().filter((event) -> event.getMember().name().equals(name)).toList();
@@ -278,6 +276,16 @@ class SlowListenerTests {
 				this.entered.countDown();
 				Eventually.blockUntil(this.blocked, "the test to release the listener");
 			}
+		}
+
+	}
+
+	@ConditionalOnProperty(name = "membership.protocol", havingValue = "serf", matchIfMissing = true)
+	static class FailingHandler {
+
+		@OnUserEvent("bad")
+		void bad(UserEvent event) {
+			throw new IllegalStateException("of the application");
 		}
 
 	}

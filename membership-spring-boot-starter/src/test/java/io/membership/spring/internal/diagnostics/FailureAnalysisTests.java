@@ -140,12 +140,13 @@ class FailureAnalysisTests {
 	}
 
 	@Test
-	void handlerMethodsThatMemberlistsProtocolNeverCallsAreReported(CapturedOutput output) {
-		new SpringApplicationBuilder(Application.class, WithHandler.class).web(WebApplicationType.NONE)
-			.run("--spring.main.banner-mode=off", "--membership.bind-address=127.0.0.1", "--membership.bind-port=0",
-					"--membership.protocol=memberlist")
-			.close();
-		assertThat(output).contains("These handler methods are never called")
+	void handlerMethodsThatMemberlistsProtocolNeverCallsAreRefused(CapturedOutput output) {
+		assertThatThrownBy(
+				() -> new SpringApplicationBuilder(Application.class, WithHandler.class).web(WebApplicationType.NONE)
+					.run("--spring.main.banner-mode=off", "--membership.bind-address=127.0.0.1",
+							"--membership.bind-port=0", "--membership.protocol=memberlist")
+					.close());
+		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("WithHandler.deployed")
 			.contains("membership.protocol=serf");
 	}

@@ -1,6 +1,7 @@
 package io.membership.bus;
 
 import io.membership.internal.SafeText;
+import io.membership.spring.internal.event.ModuleEvent;
 
 import org.springframework.context.PayloadApplicationEvent;
 
@@ -12,6 +13,7 @@ import org.springframework.context.PayloadApplicationEvent;
  * @param <T> type of the payload
  * @since 0.1.0
  */
+@ModuleEvent
 public final class ReceivedRemoteEvent<T> extends PayloadApplicationEvent<T> {
 
 	private final String member;

@@ -26,8 +26,8 @@ import org.springframework.context.event.EventListener;
  * receiver could restore neither the type arguments nor the event source. In a database
  * transaction, the event is sent after the commit, and not at all after a rollback.
  * Unless the application declares a {@code PayloadCodec}, it is sent as JSON, regardless
- * of the application's JSON settings. It is limited to 1 MiB. A member receives it if it
- * has {@code membership.remote-events.enabled=true} and the same type in one of its
+ * of the application's JSON settings. It is limited to 1 MiB. A member receives it if a
+ * listener names its type or a sealed supertype, or if the type is in one of its
  * {@code membership.remote-events.packages}. The receiver publishes it as a
  * {@link ReceivedRemoteEvent} and does not forward it. Serf agents do not receive remote
  * events.

@@ -1,17 +1,20 @@
 package io.membership.bus;
 
 import io.membership.internal.SafeText;
+import io.membership.spring.internal.event.ModuleEvent;
 
 import org.springframework.context.ApplicationEvent;
 
 /**
  * Published when remote events from another member are permanently lost, for example
- * because this member was unreachable for several minutes or could not decode them.
- * Listeners can reload the state that the events would have changed.
+ * because this member was unreachable for several minutes or could not decode them, or
+ * does not accept their type although it has a listener for it. Listeners can reload the
+ * state that the events would have changed.
  *
  * @since 0.1.0
  * @see RemoteEvent
  */
+@ModuleEvent
 public final class RemoteEventsLostEvent extends ApplicationEvent {
 
 	private final String member;

@@ -34,8 +34,7 @@ class OneTimeWorkTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.profile=local", "membership.remote-events.enabled=true",
-				"membership.remote-events.packages=" + OrderPlaced.class.getName());
+		.withProperties("membership.profile=local", "membership.remote-events.packages=" + OrderPlaced.class.getName());
 
 	private final EmbeddedDatabase database = new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2)
 		.generateUniqueName(true)

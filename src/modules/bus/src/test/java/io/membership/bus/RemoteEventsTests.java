@@ -53,8 +53,7 @@ class RemoteEventsTests {
 
 	@RegisterExtension
 	private static final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.profile=local", "membership.remote-events.enabled=true",
-				"membership.remote-events.caches=prices",
+		.withProperties("membership.profile=local", "membership.remote-events.caches=prices",
 				"membership.remote-events.packages=" + PriceChanged.class.getName(),
 				"spring.jackson.property-naming-strategy=LOWER_CAMEL_CASE");
 

@@ -289,8 +289,7 @@ class SmallHeapTests {
 	}
 
 	private void publishRemoteEvent(int length) {
-		String[] properties = { "membership.remote-events.enabled=true",
-				"membership.remote-events.packages=" + Text.class.getName() };
+		String[] properties = { "membership.remote-events.packages=" + Text.class.getName() };
 		AtomicInteger count = this.delivered;
 		ConfigurableApplicationContext receiver = start(true, properties);
 		receiver.addApplicationListener(

@@ -131,7 +131,7 @@ public final class TestMember {
 	public void sendRemoteEvent(Object event) {
 		if (this.remoteEventConverter == null) {
 			throw new IllegalStateException(
-					"Remote events require membership-bus and membership.remote-events.enabled=true");
+					"Remote events require membership-bus, and membership.remote-events.enabled must not be false");
 		}
 		if (this.remoteEventSender == null) {
 			this.remoteEventSender = new RemoteEventSender(cluster(), this.remoteEventConverter)::send;

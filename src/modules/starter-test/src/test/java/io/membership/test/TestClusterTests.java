@@ -24,7 +24,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** The verbs of real members beside the application. */
-@MembershipTest(members = 2, properties = "membership.encryption.keys=EBESExQVFhcYGRobHB0eHw==")
+@MembershipTest(members = 2,
+		properties = { "membership.encryption.keys=EBESExQVFhcYGRobHB0eHw==",
+				"membership.remote-events.enabled=false" })
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TestClusterTests {
 
@@ -50,7 +52,7 @@ class TestClusterTests {
 	@Test
 	void aRemoteEventIsRefusedIfTheApplicationCannotReceiveIt() {
 		assertThatIllegalStateException().isThrownBy(() -> this.cluster.member("member-1").sendRemoteEvent("a"))
-			.withMessageContaining("membership.remote-events.enabled=true");
+			.withMessageContaining("membership-bus");
 	}
 
 	@Test

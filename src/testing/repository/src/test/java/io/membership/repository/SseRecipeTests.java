@@ -94,7 +94,7 @@ class SseRecipeTests {
 			.resourceLoader(new DefaultResourceLoader(examples)))
 		.withProperties("spring.config.name=none", "server.address=127.0.0.1", "server.port=0",
 				"server.shutdown=graceful", "spring.lifecycle.timeout-per-shutdown-phase=10m",
-				"membership.remote-events.enabled=true", "membership.suspicion.multiplier=60");
+				"membership.suspicion.multiplier=60");
 
 	@AutoClose("shutdownNow")
 	private final ExecutorService threads = Executors.newCachedThreadPool();

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** A slice test has a cluster, too. */
-@WebMvcTest(properties = "membership.remote-events.enabled=true")
+@WebMvcTest
 @AutoConfigureMembership(members = 1)
 @DirtiesContext
 @Tag("ci")

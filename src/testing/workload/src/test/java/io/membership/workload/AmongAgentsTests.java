@@ -149,8 +149,8 @@ class AmongAgentsTests {
 		command.addAll(List.of(PriceApplication.class.getName(), "--spring.main.web-application-type=none",
 				"--spring.application.name=shop", "--spring.task.scheduling.pool.size=2",
 				"--membership.node-name=" + name, "--membership.bind-address=" + address, "--membership.join=" + SEED,
-				"--membership.services.enabled=false", "--membership.remote-events.enabled=true",
-				"--membership.remote-events.caches=prices", "--test.database=" + this.folder.resolve("price")));
+				"--membership.services.enabled=false", "--membership.remote-events.caches=prices",
+				"--test.database=" + this.folder.resolve("price")));
 		Application application = new Application(name, host, host.start(this.folder.resolve(name + ".log"), command));
 		this.applications.add(application);
 		return application;

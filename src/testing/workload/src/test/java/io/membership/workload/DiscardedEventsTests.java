@@ -45,8 +45,6 @@ import static org.assertj.core.api.Assertions.assertThatException;
 @Tag("ci")
 class DiscardedEventsTests {
 
-	private static final String REMOTE_EVENTS = "membership.remote-events.enabled=true";
-
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class);
 
@@ -64,8 +62,8 @@ class DiscardedEventsTests {
 
 	@Test
 	void theWarningsNameEachKindOfEventAndSayThatNothingNeedsDoing() {
-		ConfigurableApplicationContext peer = this.applications.start("peer", REMOTE_EVENTS);
-		failToStart((context) -> sendEveryKindOfEvent(peer, context), REMOTE_EVENTS);
+		ConfigurableApplicationContext peer = this.applications.start("peer");
+		failToStart((context) -> sendEveryKindOfEvent(peer, context));
 		assertThat(this.log.messagesAt(Level.WARN))
 			.allSatisfy((line) -> assertThat(line).doesNotContain("$$Lambda")
 				.startsWith("Discarded ")

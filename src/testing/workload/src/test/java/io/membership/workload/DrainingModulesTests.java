@@ -46,8 +46,8 @@ class DrainingModulesTests {
 	@RegisterExtension
 	private static final TestApplications applications = TestApplications.of(Application.class, Drain.class)
 		.withWebServer()
-		.withProperties("membership.remote-events.enabled=true", "membership.remote-events.caches=prices",
-				"spring.application.name=shop", "membership.suspicion.multiplier=100");
+		.withProperties("membership.remote-events.caches=prices", "spring.application.name=shop",
+				"membership.suspicion.multiplier=100");
 
 	private static Application draining;
 

@@ -40,8 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class FailingListenerTests {
 
 	@RegisterExtension
-	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.remote-events.enabled=true");
+	private final TestApplications applications = TestApplications.of(Application.class);
 
 	@Test
 	void aFailedListenerIsLoggedAsAnErrorAndAFailedQueryIsLeftToItsCaller() {

@@ -32,7 +32,7 @@ class LifecycleTableTests {
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
 		.withWebServer()
-		.withProperties("spring.application.name=shop", "membership.remote-events.enabled=true");
+		.withProperties("spring.application.name=shop");
 
 	@Test
 	void theTableHasExactlyTheLifecyclesOfAnApplicationWithEveryModule() throws IOException {

@@ -79,8 +79,7 @@ class ListenerPoolExampleTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.remote-events.enabled=true", "membership.suspicion.multiplier=100",
-				"spring.lifecycle.timeout-per-shutdown-phase=2m");
+		.withProperties("membership.suspicion.multiplier=100", "spring.lifecycle.timeout-per-shutdown-phase=2m");
 
 	private final CountDownLatch release = new CountDownLatch(1);
 

@@ -64,7 +64,7 @@ class ListenersAtShutdownTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.remote-events.enabled=true", "membership.suspicion.multiplier=100");
+		.withProperties("membership.suspicion.multiplier=100");
 
 	private final CountDownLatch release = new CountDownLatch(1);
 

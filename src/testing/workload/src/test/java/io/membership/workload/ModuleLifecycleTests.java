@@ -42,7 +42,7 @@ class ModuleLifecycleTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.join=127.0.0.1:" + this.seedPort, "membership.remote-events.enabled=true");
+		.withProperties("membership.join=127.0.0.1:" + this.seedPort);
 
 	@Test
 	void everyKindOfListenerGetsWhatIsSentWhileTheStartupWaitsForMembers() {

@@ -186,7 +186,6 @@ class ResourceExhaustionTests {
 		properties.put("membership.node-name", name);
 		properties.put("membership.join", "127.0.0.1:" + this.seedPort);
 		properties.put("membership.snapshot.path", this.temporary.resolve(name + ".snapshot").toString());
-		properties.put("membership.remote-events.enabled", true);
 		properties.put("membership.remote-events.caches", "stock");
 		properties.put("membership.event-handlers", "query:script=cat");
 		if (this.tls) {

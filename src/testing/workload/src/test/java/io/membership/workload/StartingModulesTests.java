@@ -48,8 +48,8 @@ class StartingModulesTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.remote-events.enabled=true", "membership.remote-events.caches=prices",
-				"spring.application.name=shop", "membership.suspicion.multiplier=100", "membership.wait-for-join=2m");
+		.withProperties("membership.remote-events.caches=prices", "spring.application.name=shop",
+				"membership.suspicion.multiplier=100", "membership.wait-for-join=2m");
 
 	private Application peer;
 

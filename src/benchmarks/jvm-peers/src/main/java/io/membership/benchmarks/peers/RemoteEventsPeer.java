@@ -63,7 +63,6 @@ final class RemoteEventsPeer extends ChannelsPeer {
 				.run("--spring.main.banner-mode=off", "--logging.level.root=warn",
 						"--membership.node-name=" + address(), "--membership.bind-address=127.0.0.1",
 						"--membership.bind-port=" + port(), "--membership.join=" + TcpPeer.address(TcpPeer.port(0)),
-						"--membership.remote-events.enabled=true",
 						"--membership.remote-events.packages=" + Payload.class.getPackageName());
 			count(started.getBean(Cluster.class));
 			this.context = started;

@@ -17,9 +17,11 @@ import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.context.ConditionalOnSwitch;
 import io.membership.spring.internal.metrics.ClusterNameTag;
 import io.membership.spring.internal.observation.MessageObserver;
 import io.membership.spring.internal.properties.MembershipProperties;
+import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -32,7 +34,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
@@ -42,7 +43,7 @@ import org.springframework.core.env.Environment;
  * @since 0.1.0
  */
 @AutoConfiguration(after = MembershipAutoConfiguration.class)
-@Conditional(OnRemoteEventsCondition.class)
+@ConditionalOnSwitch(name = "membership.remote-events.enabled", matchIfMissing = true)
 @ConditionalOnSingleCandidate(Cluster.class)
 @ConditionalOnBean(ClusterRuntime.class)
 // A child context uses its parent's beans.
@@ -85,17 +86,23 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	}
 
 	@Bean
-	CacheMeters membershipCacheMeters(DefaultClusterCaches caches, MembershipProperties properties) {
-		return new CacheMeters(caches, ClusterNameTag.of(properties));
-	}
-
-	@Bean
 	static CacheManagerPostProcessor membershipCacheManagerPostProcessor(ObjectProvider<DefaultClusterCaches> caches) {
 		return new CacheManagerPostProcessor(caches::getObject);
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass(CacheMeterBinderProvider.class)
+	@ConditionalOnClass(MeterRegistry.class)
+	static class CacheMetersConfiguration {
+
+		@Bean
+		CacheMeters membershipCacheMeters(DefaultClusterCaches caches, MembershipProperties properties) {
+			return new CacheMeters(caches, ClusterNameTag.of(properties));
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ CacheMeterBinderProvider.class, MeterRegistry.class })
 	static class ListedCacheMetersConfiguration {
 
 		@Bean

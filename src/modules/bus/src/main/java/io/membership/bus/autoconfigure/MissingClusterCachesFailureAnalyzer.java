@@ -23,8 +23,8 @@ final class MissingClusterCachesFailureAnalyzer extends AbstractFailureAnalyzer<
 		}
 		return new FailureAnalysis(
 				"There is no bean of type " + ClusterCaches.class.getName() + ": remote events are not enabled.",
-				"Set membership.remote-events.enabled=true or list a cache, which requires membership.enabled=true and "
-						+ "membership.protocol=serf, or inject an ObjectProvider<ClusterCaches> where the bean may be missing.",
+				"Remove membership.remote-events.enabled=false, membership.enabled=false or "
+						+ "membership.protocol=memberlist, or inject an ObjectProvider<ClusterCaches> where the bean may be missing.",
 				cause);
 	}
 

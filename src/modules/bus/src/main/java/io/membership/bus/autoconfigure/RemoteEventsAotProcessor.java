@@ -1,7 +1,9 @@
 package io.membership.bus.autoconfigure;
 
 import java.util.List;
+import java.util.stream.Stream;
 
+import io.membership.bus.internal.RemoteEventListeners;
 import io.membership.bus.internal.RemoteEventTypes;
 import io.membership.bus.internal.RemoteEvents;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +37,11 @@ final class RemoteEventsAotProcessor implements BeanFactoryInitializationAotProc
 		List<String> configured = Binder.get(environment)
 			.bind("membership.remote-events.packages", Bindable.listOf(String.class))
 			.orElse(List.of());
-		Class<?>[] types = RemoteEventTypes
-			.scan(RemoteEventPackages.of(configured, beans), new DefaultResourceLoader(beans.getBeanClassLoader()))
+		Class<?>[] types = Stream
+			.of(RemoteEventTypes.scan(RemoteEventPackages.of(configured, beans),
+					new DefaultResourceLoader(beans.getBeanClassLoader())),
+					new RemoteEventListeners(beans).namedTypes())
+			.flatMap(List::stream)
 			.toArray(Class<?>[]::new);
 		return (generated, code) -> this.bindingHintsRegistrar
 			.registerReflectionHints(generated.getRuntimeHints().reflection(), types);

@@ -1,5 +1,6 @@
 package io.membership.bus.internal;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,15 +16,20 @@ import org.springframework.core.NativeDetector;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.io.ResourceLoader;
+import org.springframework.core.type.classreading.CachingMetadataReaderFactory;
+import org.springframework.core.type.classreading.MetadataReader;
+import org.springframework.core.type.classreading.MetadataReaderFactory;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
+import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ConcurrentLruCache;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Allowlist of the event types that other members may send: those annotated with
- * {@link RemoteEvent} in the configured packages. A type name received from the network
- * is never loaded unless it is in one of these packages. Thread-safe.
+ * {@link RemoteEvent} that are in the configured packages or that a listener names. Any
+ * other type name received from the network is never loaded. Thread-safe.
  */
 public final class RemoteEventTypes {
 
@@ -43,6 +49,11 @@ public final class RemoteEventTypes {
 
 	/** The only types that are accepted after too many unknown names. */
 	private final SingletonSupplier<List<Class<?>>> scannedTypes;
+
+	private final ConcurrentLruCache<String, Boolean> namesWithListener = new ConcurrentLruCache<>(MAX_UNKNOWN_NAMES,
+			this::matchesListener);
+
+	private volatile List<Class<?>> listenedTypes = List.of();
 
 	/**
 	 * Creates the allowlist.
@@ -76,6 +87,40 @@ public final class RemoteEventTypes {
 				.forEach((found) -> names.add(String.valueOf(found.getBeanClassName())));
 		}
 		return names.stream().<Class<?>>map((name) -> ClassUtils.resolveClassName(name, classes)).toList();
+	}
+
+	/** Accepts the types that the listeners name. Called before any event is decoded. */
+	void acceptTypesOf(RemoteEventListeners listeners) {
+		this.listenedTypes = listeners.payloadTypes().toList();
+		this.listenedTypes.stream()
+			.filter(RemoteEventTypes::isRemote)
+			.forEach((type) -> this.typesByName.put(type.getName(), type));
+	}
+
+	/**
+	 * Returns whether a listener would receive an event type that is not accepted. Reads
+	 * class files instead of loading the type.
+	 * @param name the class name (untrusted)
+	 */
+	boolean hasListener(String name) {
+		return this.namesWithListener.get(name);
+	}
+
+	private boolean matchesListener(String name) {
+		MetadataReaderFactory classFiles = new CachingMetadataReaderFactory(this.classLoader);
+		try {
+			MetadataReader event = classFiles.getMetadataReader(name);
+			for (Class<?> listened : this.listenedTypes) {
+				if (new AssignableTypeFilter(listened).match(event, classFiles)) {
+					return true;
+				}
+			}
+			return false;
+		}
+		catch (IOException ex) {
+			// Usually the event of another application.
+			return false;
+		}
 	}
 
 	/**

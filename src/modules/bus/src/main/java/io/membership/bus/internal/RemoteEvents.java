@@ -30,6 +30,7 @@ import io.membership.spring.observation.ObservedMessageType;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
@@ -149,8 +150,8 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	}
 
 	/**
-	 * Keeps listening, so that the events of remaining tasks and destroy methods are
-	 * logged as not sent. Spring removes a listener bean just before it calls this
+	 * Keeps listening, so that the events of remaining tasks and destroy methods fail
+	 * instead of staying local. Spring removes a listener bean just before it calls this
 	 * destroy method.
 	 */
 	public void keepListening() {
@@ -170,12 +171,14 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	 * Sends a locally published event if it is a remote event.
 	 * @param event any application event
 	 * @throws IllegalArgumentException if it is a remote event that cannot be sent
+	 * @throws IllegalStateException if this member has stopped, or its send queue stays
+	 * full
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
 		Object payload = (event instanceof PayloadApplicationEvent<?> published) ? published.getPayload() : event;
 		if (!(event instanceof ReceivedRemoteEvent) && RemoteEventTypes.isRemote(payload.getClass())) {
-			send(payload, (message) -> AfterCommit.send(message, event.getSource()));
+			send(payload, false, (message) -> AfterCommit.send(message, event.getSource()));
 		}
 		else if (event instanceof ContextClosedEvent close && close.getApplicationContext() == this.context) {
 			awaitReleaseOfHeldEvents();
@@ -189,6 +192,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	 */
 	private void resumeIfRefreshed(ApplicationEvent event) {
 		if (event instanceof ContextRefreshedEvent refresh && refresh.getApplicationContext() == this.context) {
+			this.allowedTypes.acceptTypesOf(new RemoteEventListeners(this.context.getBeanFactory()));
 			this.contextRefreshed = true;
 			MessageChannel open = this.channel;
 			if (open != null) {
@@ -236,13 +240,13 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	 * @throws IllegalStateException if the send queue stays full for ten seconds
 	 */
 	public void sendEviction(Object eviction) {
-		send(eviction, OutgoingEvent::sendNowAndAtTheEnd);
+		send(eviction, true, OutgoingEvent::sendNowAndAtTheEnd);
 	}
 
-	private void send(Object event, Consumer<OutgoingEvent> sender) {
+	private void send(Object event, boolean eviction, Consumer<OutgoingEvent> sender) {
 		String type = event.getClass().getName();
 		this.observer.observePublish(type, (traceParent) -> {
-			sender.accept(new OutgoingEvent(type, this.format.encode(event, traceParent)));
+			sender.accept(new OutgoingEvent(type, this.format.encode(event, traceParent), eviction));
 			return CompletableFuture.completedFuture(null);
 		}).join();
 	}
@@ -258,10 +262,10 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 					});
 		}
 		else if (this.loggedUnknownTypes.size() < MAX_LOGGED_UNKNOWN_TYPES && this.loggedUnknownTypes.add(name)) {
-			logger.info(
-					"Ignoring remote events of type {} from {}: the type is not in "
-							+ "membership.remote-events.packages or is not annotated with @RemoteEvent",
-					SafeText.of(name), SafeText.of(member));
+			logger.atLevel(this.allowedTypes.hasListener(name) ? Level.WARN : Level.INFO)
+				.log("Ignoring remote events of type {} from {}. To receive them, add the type to "
+						+ "membership.remote-events.packages, along with the application's package", SafeText.of(name),
+						SafeText.of(member));
 		}
 	}
 
@@ -271,9 +275,24 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 		private final byte[] message;
 
-		private OutgoingEvent(String type, byte[] message) {
+		private final boolean eviction;
+
+		private OutgoingEvent(String type, byte[] message, boolean eviction) {
 			this.type = type;
 			this.message = message;
+			this.eviction = eviction;
+		}
+
+		@Override
+		public void requireRunningMember() {
+			if (RemoteEvents.this.started && !isRunning()) {
+				throw notRunning();
+			}
+		}
+
+		private IllegalStateException notRunning() {
+			return new IllegalStateException("Remote event of type " + this.type
+					+ " was not sent because this member has stopped. Publish it from a task that the shutdown waits for");
 		}
 
 		@Override
@@ -283,6 +302,11 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			}
 			MessageChannel open = RemoteEvents.this.channel;
 			if (open == null) {
+				if (!this.eviction) {
+					throw notRunning();
+				}
+				// The data has changed already, and the other members clear their caches
+				// again after a departure.
 				logger.warn("Remote event of type {} was not sent because this member is not running", this.type);
 				return;
 			}
@@ -352,6 +376,9 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			}
 			try {
 				publishReceivedEvent(member, decoded);
+				if (decoded.event() == null && RemoteEvents.this.allowedTypes.hasListener(decoded.type())) {
+					onMessagesLost(member, 1);
+				}
 			}
 			catch (RuntimeException ex) {
 				if (this.internalCluster.state() == LifecycleState.ALIVE) {

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.membership.bus.ReceivedRemoteEvent;
+import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.bus.internal.cache.DefaultClusterCaches;
-import io.membership.spring.internal.handler.HandlerMethods;
+import io.membership.spring.internal.handler.InvalidHandlerMethodException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,8 +26,8 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Reports at startup why a remote event would not reach a listener as a local event does.
- * The scan reuses the class metadata that the context has cached for its component scan.
+ * Checks at startup that remote events and evictions work as their local forms do. The
+ * scan reuses the class metadata that the context has cached for its component scan.
  *
  * @param context the context that has the member
  * @param packages the packages and types that this member accepts
@@ -38,6 +39,8 @@ public record RemoteEventsCheck(ApplicationContext context,
 
 	private static final String MODULITH_REGISTRY_BEAN = "eventPublicationRegistry";
 
+	private static final String MODULITH_TRIGGER_PROPERTY = "spring.modulith.events.registry-trigger-annotation";
+
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.context.getBeanProvider(DefaultClusterCaches.class).forEach((it) -> it.requireManagerBeans(this.context));
@@ -47,10 +50,13 @@ public record RemoteEventsCheck(ApplicationContext context,
 		}
 		List<Class<?>> types = RemoteEventTypes.scan(this.packages, this.context);
 		types.forEach(RemoteEventsCheck::checkType);
-		new HandlerMethods((ConfigurableListableBeanFactory) this.context.getAutowireCapableBeanFactory(),
-				List.of(EventListener.class))
-			.findAnnotatedMethods()
-			.forEach((method) -> checkListener(method, types));
+		var listeners = new RemoteEventListeners(
+				(ConfigurableListableBeanFactory) this.context.getAutowireCapableBeanFactory());
+		List<Class<?>> accepted = Stream.concat(types.stream(), listeners.namedTypes().stream()).toList();
+		listeners.methods()
+			.stream()
+			.filter(RemoteEventListeners::requiresTransaction)
+			.forEach((method) -> checkTransactionalListener(method, accepted));
 	}
 
 	private static void checkType(Class<?> type) {
@@ -61,49 +67,41 @@ public record RemoteEventsCheck(ApplicationContext context,
 						&& field.getGenericType().getTypeName().matches(".*(java\\.lang\\.Object\\b|\\?[,>]).*"));
 	}
 
-	private void checkListener(Method method, List<Class<?>> types) {
-		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
-		if (annotation == null) {
-			return;
-		}
-		var listener = new ApplicationListenerMethodAdapter("", method.getDeclaringClass(), method);
-		boolean receives = types.stream()
-			.map((type) -> ResolvableType.forClassWithGenerics(ReceivedRemoteEvent.class, type))
-			.anyMatch(listener::supportsEventType);
-		if (annotation.defaultExecution()) {
-			if (!receives && Stream.of(method.getParameterTypes()).anyMatch(RemoteEventTypes::isRemote)) {
-				logger.warn("'{}' is not called for events from other members. Add the package of the event to "
-						+ "membership.remote-events.packages, along with that of the application", method);
-			}
-		}
-		else if (receives) {
-			checkTransactionalListener(method);
-		}
-	}
-
 	/**
 	 * Events from other members arrive outside a transaction, so Spring skips this
 	 * listener.
 	 */
-	private void checkTransactionalListener(Method method) {
-		if (List.of(method.getParameterTypes()).contains(ReceivedRemoteEvent.class)) {
-			logger.warn("'{}' is never called, because events from other members arrive outside a transaction. "
-					+ "Use @EventListener", method);
+	private void checkTransactionalListener(Method method, List<Class<?>> types) {
+		if (RemoteEventListeners.eventTypes(method)
+			.map(ResolvableType::toClass)
+			.anyMatch((type) -> type == ReceivedRemoteEvent.class || type == RemoteEventsLostEvent.class)) {
+			throw new InvalidHandlerMethodException(method, TransactionalEventListener.class,
+					"is never called, because events from other members arrive outside a transaction.",
+					"Use @EventListener.");
 		}
-		else if (this.context.containsBean(MODULITH_REGISTRY_BEAN) && runsAfterCommit(method)) {
-			logger.warn("'{}' is not called for events from other members, but Spring Modulith can record them as "
-					+ "incomplete, and resubmitting them repeats the work. For work that must happen once, listen to "
-					+ "a separate event without @RemoteEvent. To run it on every member, use @EventListener", method);
+		var listener = new ApplicationListenerMethodAdapter("", method.getDeclaringClass(), method);
+		if (types.stream()
+			.map((type) -> ResolvableType.forClassWithGenerics(ReceivedRemoteEvent.class, type))
+			.noneMatch(listener::supportsEventType)) {
+			return;
 		}
-		else {
-			logger.info("'{}' is not called for events from other members, which arrive outside a transaction. "
-					+ "That suits work that must happen once", method);
+		if (isRecordedByModulith(method)) {
+			throw new InvalidHandlerMethodException(method, TransactionalEventListener.class,
+					"listens to a @RemoteEvent. Spring Modulith would record the events of other members as "
+							+ "incomplete, and resubmitting them would repeat the work.",
+					"For work that must happen once, listen to a separate event without @RemoteEvent. "
+							+ "To run it on every member, use @EventListener.");
 		}
+		logger.info("'{}' is not called for events from other members, which arrive outside a transaction. "
+				+ "That suits work that must happen once", method);
 	}
 
-	private static boolean runsAfterCommit(Method method) {
+	private boolean isRecordedByModulith(Method method) {
+		String trigger = this.context.getEnvironment().getProperty(MODULITH_TRIGGER_PROPERTY, "").strip();
 		var annotation = AnnotatedElementUtils.findMergedAnnotation(method, TransactionalEventListener.class);
-		return annotation != null && annotation.phase() == TransactionPhase.AFTER_COMMIT;
+		return this.context.containsBean(MODULITH_REGISTRY_BEAN) && annotation != null
+				&& annotation.phase() == TransactionPhase.AFTER_COMMIT
+				&& (trigger.isEmpty() || AnnotatedElementUtils.isAnnotated(method, trigger));
 	}
 
 }

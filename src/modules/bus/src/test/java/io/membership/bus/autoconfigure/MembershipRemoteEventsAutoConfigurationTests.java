@@ -1,9 +1,19 @@
 package io.membership.bus.autoconfigure;
 
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+import io.membership.bus.LibraryEventTests;
+import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
+import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.bus.internal.properties.RemoteEventsProperties;
+import io.membership.channel.autoconfigure.MembershipChannelsAutoConfiguration;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.TestApplications;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -16,17 +26,25 @@ import org.springframework.aot.generate.DefaultGenerationContext;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.aot.ApplicationContextAotGenerator;
+import org.springframework.context.event.EventListener;
 import org.springframework.javapoet.ClassName;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Ahead-of-time processing, refresh and failure analysis of remote events. */
@@ -41,15 +59,13 @@ class MembershipRemoteEventsAutoConfigurationTests {
 	@Tag("ci")
 	void theTypesOfRemoteEventsHaveReflectionHints() {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-		TestPropertyValues
-			.of("membership.remote-events.enabled=true",
-					"membership.remote-events.packages=io.membership.bus.autoconfigure")
-			.applyTo(context);
-		context.register(Application.class);
+		TestPropertyValues.of("membership.remote-events.packages=io.membership.bus.autoconfigure").applyTo(context);
+		context.register(Application.class, LibraryListener.class);
 		RuntimeHints hints = new RuntimeHints();
 		new ApplicationContextAotGenerator().processAheadOfTime(context, new DefaultGenerationContext(
 				new ClassNameGenerator(ClassName.get("com.example", "Test")), new InMemoryGeneratedFiles(), hints));
 		assertThat(RuntimeHintsPredicates.reflection().onType(PriceChanged.class)).accepts(hints);
+		assertThat(RuntimeHintsPredicates.reflection().onType(LibraryEventTests.Parameter.class)).accepts(hints);
 	}
 
 	@Test
@@ -63,32 +79,70 @@ class MembershipRemoteEventsAutoConfigurationTests {
 	@Test
 	@Tag("ci")
 	void aChildContextUsesTheCachesOfItsParent() {
-		String enabled = "membership.remote-events.enabled=true";
-		ConfigurableApplicationContext parent = this.applications.run(enabled);
-		ConfigurableApplicationContext child = this.applications.withParent(parent).run(enabled);
+		ConfigurableApplicationContext parent = this.applications.run();
+		ConfigurableApplicationContext child = this.applications.withParent(parent).run();
 		assertThat(child.getBean(ClusterCaches.class)).isSameAs(parent.getBean(ClusterCaches.class));
+	}
+
+	@Test
+	@Tag("ci")
+	void theListenersOfAChildContextReceiveRemoteEventsAndLosses() {
+		ConfigurableApplicationContext parent = this.applications.run();
+		List<ApplicationEvent> heard = new CopyOnWriteArrayList<>();
+		this.applications.withParent(parent).run().addApplicationListener(heard::add);
+		ApplicationEvent[] events = { new ReceivedRemoteEvent<>(this, "other", new PriceChanged("tea")),
+				new RemoteEventsLostEvent(this, "other", 1) };
+		Stream.of(events).forEach(parent::publishEvent);
+		assertThat(heard).containsOnlyOnce(events);
 	}
 
 	@Test
 	void missingClusterCachesNameTheProperty(CapturedOutput output) {
 		assertThatThrownBy(() -> this.applications.withInitializer(
 				(context) -> context.registerBean("needy", Object.class, () -> context.getBean(ClusterCaches.class)))
-			.run());
-		assertThat(output).contains("APPLICATION FAILED TO START", "Set membership.remote-events.enabled=true")
+			.run("membership.remote-events.enabled=false"));
+		assertThat(output).contains("APPLICATION FAILED TO START", "Remove membership.remote-events.enabled=false")
 			.doesNotContain("Consider defining");
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "membership.enabled=true", "membership.enabled=false" })
+	@ValueSource(strings = { "membership.enabled=false", "membership.remote-events.enabled=false",
+			"membership.protocol=memberlist membership.remote-events.enabled=off" })
 	@Tag("ci")
-	void aRemoteEventThatStaysLocalIsLoggedOnce(String property, CapturedOutput output) {
-		try (ConfigurableApplicationContext context = this.applications.run(property)) {
-			context.publishEvent("not remote");
-			context.publishEvent(new PriceChanged("tea"));
-			context.publishEvent(new PriceChanged("milk"));
+	void aRemoteEventStaysLocalIfTheBusIsSwitchedOff(String properties) {
+		ConfigurableApplicationContext context = this.applications.run(properties.split(" "));
+		assertThat(context.getBeanNamesForType(ClusterCaches.class)).isEmpty();
+		assertThatNoException().isThrownBy(() -> context.publishEvent(new PriceChanged("tea")));
+	}
+
+	@Test
+	@Tag("ci")
+	void memberlistsProtocolStartsButRefusesRemoteEvents() {
+		ConfigurableApplicationContext context = this.applications.run("membership.protocol=memberlist");
+		context.publishEvent("not remote");
+		assertThatIllegalStateException().isThrownBy(() -> context.publishEvent(new PriceChanged("tea")))
+			.withMessageContainingAll(PriceChanged.class.getName(), "membership.protocol=serf",
+					"membership.remote-events.enabled=false");
+	}
+
+	@Test
+	@Tag("ci")
+	void theBusAndTheChannelsStartWithoutMicrometer() {
+		new ApplicationContextRunner().withClassLoader(new FilteredClassLoader("io.micrometer.core"))
+			.withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class,
+					MembershipChannelsAutoConfiguration.class, MembershipRemoteEventsAutoConfiguration.class))
+			.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0")
+			.run((context) -> assertThat(context).doesNotHaveBean(MeterBinder.class)
+				.doesNotHaveBean(CacheMeterBinderProvider.class)
+				.hasSingleBean(ClusterCaches.class));
+	}
+
+	static class LibraryListener {
+
+		@EventListener
+		void on(LibraryEventTests.Parameter event) {
 		}
-		assertThat(output).containsOnlyOnce("reach only the listeners of this application")
-			.contains(PriceChanged.class.getName(), "set membership.remote-events.enabled=true");
+
 	}
 
 	@RemoteEvent

@@ -5,11 +5,15 @@ import java.util.List;
 import ch.qos.logback.classic.Level;
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
+import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.bus.autoconfigure.MembershipRemoteEventsAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.observation.MessageObserver;
 import io.membership.testing.RecordedLog;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -20,9 +24,11 @@ import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** A remote event reaches a listener as a local one does, or the startup says why not. */
 class ListenerParityTests {
@@ -48,6 +54,32 @@ class ListenerParityTests {
 	}
 
 	@Test
+	void anEventThatIsPublishedAfterTheStopFailsForItsPublisher() {
+		try (SimulatedApplications applications = new SimulatedApplications()) {
+			ApplicationContext sender = applications.start(0, MessageObserver.NONE);
+			applications.stopSending();
+			assertThatIllegalStateException().isThrownBy(() -> sender.publishEvent(new Placed(1)))
+				.withMessageContaining("Placed was not sent");
+		}
+	}
+
+	@Test
+	void aTransactionThatOutlastsItsMemberDoesNotCommitWithoutItsEvents() {
+		JdbcDataSource database = new JdbcDataSource();
+		database.setUrl("jdbc:h2:mem:");
+		try (SimulatedApplications applications = new SimulatedApplications()) {
+			ApplicationContext sender = applications.start(0, MessageObserver.NONE);
+			assertThatIllegalStateException()
+				.isThrownBy(() -> new TransactionTemplate(new DataSourceTransactionManager(database))
+					.executeWithoutResult((status) -> {
+						sender.publishEvent(new Placed(1));
+						applications.stopSending();
+					}))
+				.withMessageContaining("Placed was not sent");
+		}
+	}
+
+	@Test
 	void aGenericEventIsRefusedAtStartupAndWhenItIsPublished() {
 		// local, so that only a context that names it finds it
 		@RemoteEvent
@@ -66,10 +98,28 @@ class ListenerParityTests {
 	}
 
 	@Test
-	void theStartupWarnsOfUntypedFieldsAndOfATransactionalListenerThatIsNeverCalled() {
-		assertThat(messages(getClass().getPackageName(), Level.WARN)).satisfiesExactly(
-				(warning) -> assertThat(warning).contains("Untyped.value", "as maps"),
-				(warning) -> assertThat(warning).contains("onlyReceived(", "never called"));
+	void theStartupWarnsOfUntypedFields() {
+		assertThat(messages(getClass().getPackageName(), Level.WARN)).singleElement()
+			.asString()
+			.contains("Untyped.value", "as maps");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { OnlyReceived.class, OnlyLost.class })
+	void aTransactionalListenerThatIsNeverCalledIsRefused(Class<?> listener) {
+		runner("com.example").withBean(listener)
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll(listener.getName(), "never called"));
+	}
+
+	@Test
+	void aListenerWhoseWorkSpringModulithWouldRepeatIsRefused() {
+		ApplicationContextRunner modulith = runner(getClass().getPackageName()).withBean(Listeners.class)
+			.withBean("eventPublicationRegistry", Object.class);
+		modulith.run((context) -> assertThat(context).getFailure()
+			.hasMessageContainingAll("afterCommit", "Spring Modulith"));
+		modulith.withPropertyValues("spring.modulith.events.registry-trigger-annotation=com.example.Recorded")
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test
@@ -78,13 +128,6 @@ class ListenerParityTests {
 			.asString()
 			.contains("afterCommit(", "outside a transaction")
 			.doesNotContain("fallbackExecution");
-	}
-
-	@Test
-	void theStartupNamesListenersOfTypesThatAreNotAccepted() {
-		assertThat(messages("com.example", Level.WARN)).singleElement()
-			.asString()
-			.contains("withFallback(", "membership.remote-events.packages");
 	}
 
 	@Test
@@ -109,8 +152,7 @@ class ListenerParityTests {
 			.withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class,
 					MembershipRemoteEventsAutoConfiguration.class))
 			.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0",
-					"membership.profile=local", "membership.remote-events.enabled=true",
-					"membership.remote-events.packages=" + packages);
+					"membership.profile=local", "membership.remote-events.packages=" + packages);
 	}
 
 	@RemoteEvent
@@ -143,6 +185,22 @@ class ListenerParityTests {
 
 	}
 
+	static class OnlyReceived {
+
+		@TransactionalEventListener
+		void on(ReceivedRemoteEvent<Placed> event) {
+		}
+
+	}
+
+	static class OnlyLost {
+
+		@TransactionalEventListener(RemoteEventsLostEvent.class)
+		void on() {
+		}
+
+	}
+
 	static class Listeners {
 
 		@TransactionalEventListener
@@ -151,10 +209,6 @@ class ListenerParityTests {
 
 		@TransactionalEventListener(fallbackExecution = true)
 		void withFallback(Placed event) {
-		}
-
-		@TransactionalEventListener
-		void onlyReceived(ReceivedRemoteEvent<Placed> event) {
 		}
 
 		@TransactionalEventListener

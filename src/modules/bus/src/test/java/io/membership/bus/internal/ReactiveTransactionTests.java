@@ -60,6 +60,10 @@ class ReactiveTransactionTests {
 	private final class RecordedMessage implements AfterCommit.Message {
 
 		@Override
+		public void requireRunningMember() {
+		}
+
+		@Override
 		public void send() {
 			ReactiveTransactionTests.this.steps.add("send");
 		}

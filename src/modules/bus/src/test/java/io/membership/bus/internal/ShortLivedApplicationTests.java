@@ -71,7 +71,7 @@ class ShortLivedApplicationTests {
 	private static SpringApplicationBuilder application(String name) {
 		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.properties("spring.main.banner-mode=off", "membership.bind-address=127.0.0.1", "membership.bind-port=0",
-					"membership.node-name=" + name, "membership.remote-events.enabled=true");
+					"membership.node-name=" + name);
 	}
 
 	@RemoteEvent

@@ -26,6 +26,8 @@ public final class SimulatedApplications implements AutoCloseable {
 
 	private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
 
+	private final List<RemoteEvents> senders = new ArrayList<>();
+
 	/**
 	 * Lets all members know each other's channels, as they do from their join in Spring.
 	 */
@@ -57,7 +59,13 @@ public final class SimulatedApplications implements AutoCloseable {
 		context.refresh();
 		events.start();
 		this.contexts.add(context);
+		this.senders.add(events);
 		return context;
+	}
+
+	/** Stops the remote events of all applications, as their shutdown does. */
+	void stopSending() {
+		this.senders.forEach(RemoteEvents::stopAsync);
 	}
 
 	/** Returns what has arrived one second later. */

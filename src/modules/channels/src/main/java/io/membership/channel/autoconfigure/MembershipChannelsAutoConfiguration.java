@@ -6,10 +6,15 @@ import io.membership.channel.internal.metrics.TopicMeters;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.metrics.ClusterNameTag;
+import io.micrometer.core.instrument.MeterRegistry;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 /**
@@ -24,9 +29,29 @@ public final class MembershipChannelsAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	TopicMeters membershipTopicMeters(ClusterRuntime runtime) {
-		return new TopicMeters(InternalChannels.of(Channels.of(runtime.node().membership())).metrics(),
-				ClusterNameTag.of(runtime.properties()));
+	ChannelsInitializer membershipChannelsInitializer(ClusterRuntime runtime) {
+		return new ChannelsInitializer(runtime);
+	}
+
+	record ChannelsInitializer(ClusterRuntime runtime) implements InitializingBean, AopInfrastructureBean {
+
+		@Override
+		public void afterPropertiesSet() {
+			Channels.of(this.runtime.node().membership());
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(MeterRegistry.class)
+	static class TopicMetersConfiguration {
+
+		@Bean
+		TopicMeters membershipTopicMeters(ClusterRuntime runtime) {
+			return new TopicMeters(InternalChannels.of(Channels.of(runtime.node().membership())).metrics(),
+					ClusterNameTag.of(runtime.properties()));
+		}
+
 	}
 
 }

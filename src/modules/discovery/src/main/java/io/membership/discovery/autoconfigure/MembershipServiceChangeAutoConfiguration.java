@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Bean;
 
 /**
  * Auto-configuration of {@link OnServiceChange} methods. Also applies without a catalog,
- * to warn that the methods are never called.
+ * to refuse methods that would never be called.
  *
  * @since 0.1.0
  */

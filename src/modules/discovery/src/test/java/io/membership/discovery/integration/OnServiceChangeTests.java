@@ -18,13 +18,10 @@ import io.membership.spring.autoconfigure.actuate.MembershipObservationAutoConfi
 import io.micrometer.observation.ObservationRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.MDC;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
@@ -96,12 +93,13 @@ class OnServiceChangeTests {
 		});
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "membership.services.enabled=false", "membership.protocol=memberlist" })
-	void aMethodThatCanNeverBeCalledIsReported(String property, CapturedOutput output) {
-		this.runner.withPropertyValues(property).run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("methods are never called, because this application has no service catalog",
-				"Watcher.changed");
+	@Test
+	void aMethodThatMemberlistsProtocolNeverCallsIsRefusedUnlessDiscoveryIsSwitchedOff() {
+		this.runner.withPropertyValues("membership.protocol=memberlist")
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("Watcher.changed", "no service catalog"));
+		this.runner.withPropertyValues("membership.protocol=memberlist", "membership.services.enabled=false")
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test

@@ -24,14 +24,11 @@ class ModulithTests {
 	}
 
 	@Test
-	void aModuleListenerOfARemoteEventGetsAWarningBecauseItsWorkIsRepeated() {
-		ApplicationProcess receiver = start(false);
-		assertThat(warnings(receiver)).singleElement()
-			.asString()
-			.contains("writeInvoice(", "Spring Modulith", "a separate event without @RemoteEvent");
-		placeOrder(start(false), receiver);
-		assertThat(receiver.http().post("resubmissions", null)).hasSize(1);
-		eventually(() -> assertThat(work(receiver)).containsExactly("notification", "invoice 1"));
+	void aModuleListenerOfARemoteEventIsRefusedBecauseItsWorkWouldBeRepeated() {
+		ApplicationProcess application = this.applications.launch("modulith", ModulithApplication.class,
+				Map.of("remedy", false));
+		assertThat(application.awaitExit()).isNotZero();
+		assertThat(application.log()).contains("Spring Modulith", "a separate event without @RemoteEvent");
 	}
 
 	@Test
@@ -44,8 +41,7 @@ class ModulithTests {
 	}
 
 	private ApplicationProcess start(boolean remedy) {
-		return this.applications.start("modulith", ModulithApplication.class,
-				Map.of("remedy", remedy, "membership.remote-events.enabled", true));
+		return this.applications.start("modulith", ModulithApplication.class, Map.of("remedy", remedy));
 	}
 
 	private static void placeOrder(ApplicationProcess publisher, ApplicationProcess receiver) {

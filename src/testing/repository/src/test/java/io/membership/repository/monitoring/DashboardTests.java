@@ -135,7 +135,6 @@ class DashboardTests {
 	private SampleProcess member(Path logs, String name, Map<String, Object> properties) {
 		Map<String, Object> all = new HashMap<>(properties);
 		all.put("membership.cluster-name", "shop");
-		all.put("membership.remote-events.enabled", true);
 		all.put("spring.main.sources", Workload.class.getName());
 		SampleProcess member = new SampleProcess(logs, name, all);
 		this.members.add(member);

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.membership.ConfigException;
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.bus.cache.ClusterCaches;
@@ -88,9 +89,14 @@ public final class DefaultClusterCaches
 	/**
 	 * Fails if a caching annotation uses a listed cache through a default cache manager
 	 * that is not a bean. Such a manager is not proxied, so its evictions would stay
-	 * local.
+	 * local. Also fails if caches are listed and there is no manager bean at all.
 	 */
 	public void requireManagerBeans(ListableBeanFactory beans) {
+		if (!this.listedCaches.isEmpty() && beans.getBeanNamesForType(CacheManager.class).length == 0) {
+			throw new ConfigException("remote-events.caches",
+					"it lists " + cacheNames() + ", but this context has no CacheManager bean.",
+					"Add @EnableCaching, declare your cache manager with @Bean, or remove the property.");
+		}
 		for (CacheInterceptor advice : beans.getBeansOfType(CacheInterceptor.class).values()) {
 			CacheOperationSource source = Objects.requireNonNull(advice.getCacheOperationSource());
 			// CacheManagerPostProcessor proxies every manager bean, so a proxy needs no
@@ -176,10 +182,6 @@ public final class DefaultClusterCaches
 	void onMemberStarted(String name, Predicate<String> outOfScope) {
 		this.localMemberName = name;
 		this.isMemberOutOfScope = outOfScope;
-		if (!this.listedCaches.isEmpty() && this.managers.isEmpty()) {
-			logger.warn("Evictions from the caches {} are not propagated, because no CacheManager bean was found. "
-					+ "Enable caching, and declare a custom cache manager with @Bean", cacheNames());
-		}
 		clearLocalCaches(ClearReason.DISCONNECTED, "this member was not running yet");
 		sendEvictionsMissedNotice(null);
 	}

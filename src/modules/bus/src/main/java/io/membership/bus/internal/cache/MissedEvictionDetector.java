@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.ClusterMember;
+import io.membership.ConfigException;
 import io.membership.MemberChange;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
@@ -76,6 +77,8 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 
 	private final AtomicBoolean tagFailureLogged = new AtomicBoolean();
 
+	private volatile CompletableFuture<?> initialTagUpdate = CompletableFuture.completedFuture(null);
+
 	private volatile long lastDeparture;
 
 	private volatile @Nullable Subscription subscription;
@@ -86,13 +89,19 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 		this.cluster = cluster;
 		this.caches = caches;
 		this.scopeHash = Integer.toHexString(caches.scope().hashCode());
-		// Make the tag part of the join. If it does not fit, announceScope() logs that.
+		// Make the tag part of the join.
 		InternalMemberlist.of(cluster.memberlist())
-			.whenStarting(() -> cluster.updateTags(Map.of(SCOPE_TAG, this.scopeHash)));
+			.whenStarting(() -> this.initialTagUpdate = cluster.updateTags(Map.of(SCOPE_TAG, this.scopeHash)));
 	}
 
 	@Override
 	public void start() {
+		if (this.initialTagUpdate.isCompletedExceptionally() && !this.caches.cacheNames().isEmpty()) {
+			throw new ConfigException("tags",
+					"they leave no room for the tag " + SCOPE_TAG
+							+ ", without which the caches would stay stale after a member joins or fails.",
+					"Shorten or remove a tag.");
+		}
 		PeriodicCheck watch = new PeriodicCheck();
 		this.subscription = watch.memberSubscription;
 		this.membersInScope.clear();

@@ -12,13 +12,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Configuration properties for remote events and cluster-wide cache eviction.
  *
  * @param enabled Whether to exchange RemoteEvent-annotated application events and cache
- * evictions with the other members of the cluster. Enable it on all participating
- * members. Listing a cache also enables it, unless this property is set to false.
- * Requires Serf's protocol.
+ * evictions with the other members of the cluster. Requires Serf's protocol. If false,
+ * they stay in this application.
  * @param packages Comma-separated list of packages (including subpackages) or individual
- * types that other members may send. Defaults to the package of the application class.
- * Keep the list short: any node that can join the cluster can instantiate the annotated
- * types in it.
+ * types that other members may send, besides the types that listeners name. Defaults to
+ * the package of the application class. Keep the list short: any node that can join the
+ * cluster can instantiate the annotated types in it.
  * @param caches Comma-separated list of caches whose evictions are propagated to the
  * cache of the same name on all members with the same cache scope. Omit caches whose
  * entries are specific to one member.
@@ -27,7 +26,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * evict each other's caches.
  */
 @ConfigurationProperties("membership.remote-events")
-public record RemoteEventsProperties(@DefaultValue("false") boolean enabled, @DefaultValue List<String> packages,
+public record RemoteEventsProperties(@DefaultValue("true") boolean enabled, @DefaultValue List<String> packages,
 		@DefaultValue Set<String> caches, @Nullable String cacheScope) {
 
 }

@@ -62,7 +62,8 @@ class LateEvictionTests {
 	@Tag("ci")
 	void whatIsPublishedWhileBeansAreDestroyedIsLogged(CapturedOutput output) {
 		application("leaving").sources(Cleanup.class).run().close();
-		assertThat(output).contains("Closed was not sent", "CacheEviction was not sent");
+		assertThat(output).contains("Invocation of destroy method failed", "Closed was not sent",
+				"CacheEviction was not sent");
 	}
 
 	private static SpringApplicationBuilder application(String name) {
@@ -79,8 +80,8 @@ class LateEvictionTests {
 
 		@Override
 		public void destroy() {
-			this.events.publishEvent(new Closed("tea"));
 			this.stock.add(new AtomicInteger());
+			this.events.publishEvent(new Closed("tea"));
 		}
 
 	}

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import io.membership.bus.ReceivedRemoteEvent;
+import io.membership.bus.cache.ClusterCaches;
 import io.membership.testing.OptionalDependencyUser;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,8 +19,6 @@ import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -37,7 +35,6 @@ import org.springframework.context.annotation.Configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@ExtendWith(OutputCaptureExtension.class)
 class ListedCacheAutoConfigurationTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
@@ -74,21 +71,30 @@ class ListedCacheAutoConfigurationTests {
 				.containsExactly(false, true));
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "membership.remote-events.enabled=false", "membership.protocol=memberlist" })
+	@Test
 	@Tag("ci")
-	void aSettingThatDisablesAListedCacheIsLogged(String setting, CapturedOutput output) {
-		this.runner.withPropertyValues(setting)
-			.run((context) -> assertThat(context).doesNotHaveBean(DefaultClusterCaches.class));
-		assertThat(output).contains("Evictions from the caches [prices] do not reach other members, because "
-				+ setting.substring(0, setting.indexOf('=')));
+	void aListedCacheIsRefusedWithMemberlistsProtocolUnlessTheBusIsSwitchedOff() {
+		ApplicationContextRunner memberlist = this.runner.withPropertyValues("membership.protocol=memberlist");
+		memberlist.run((context) -> assertThat(context).getFailure()
+			.hasMessageContainingAll("remote-events.caches", "[prices]", "membership.protocol=serf"));
+		for (String off : List.of("membership.enabled=false", "membership.remote-events.enabled=false")) {
+			memberlist.withPropertyValues(off)
+				.run((context) -> assertThat(context).doesNotHaveBean(ClusterCaches.class));
+		}
 	}
 
 	@Test
 	@Tag("ci")
-	void aListedCacheWithoutACacheManagerBeanIsLogged(CapturedOutput output) {
-		String warning = "Evictions from the caches [prices] are not propagated, because no CacheManager bean";
-		this.runner.run((context) -> assertThat(output).doesNotContain(warning));
+	void aListedCacheIsRefusedIfTheTagsLeaveNoRoomForItsScope() {
+		this.runner.withPropertyValues("membership.tags.a=" + "x".repeat(500))
+			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContainingAll("tags", "_cache"));
+	}
+
+	@Test
+	@Tag("ci")
+	void aListedCacheWithoutACacheManagerBeanIsRefused() {
+		this.runner.withBean(LazyInitializationBeanFactoryPostProcessor.class)
+			.run((context) -> assertThat(context).hasNotFailed());
 		this.runner.withPropertyValues("spring.autoconfigure.exclude=" + CacheAutoConfiguration.class.getName())
 			.withBean(CachingConfigurer.class, () -> new CachingConfigurer() {
 
@@ -98,7 +104,8 @@ class ListedCacheAutoConfigurationTests {
 				}
 
 			})
-			.run((context) -> assertThat(output).contains(warning));
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("remote-events.caches", "[prices]", "no CacheManager bean"));
 	}
 
 	@ParameterizedTest
@@ -155,23 +162,24 @@ class ListedCacheAutoConfigurationTests {
 
 	@Test
 	@Tag("ci")
-	void aCacheThatIsListedOnlyAfterAotProcessingIsRefusedUntilTheAdviceIsFollowed() {
+	void aBusThatWasDisabledOnlyDuringAotProcessingIsRefusedUntilTheAdviceIsFollowed() {
 		ApplicationContextRunner built = new ApplicationContextRunner().withUserConfiguration(Application.class)
 			.withBean(Quotes.class)
 			.withSystemProperties("spring.aot.enabled=true")
 			.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0",
 					"membership.profile=local", "spring.application.name=shop");
-		built.run((context) -> assertThat(context).hasNotFailed());
-		// As with AOT, the property appears after the conditions have been evaluated.
-		ApplicationContextRunner listed = built.withInitializer((context) -> context
-			.addBeanFactoryPostProcessor((beans) -> TestPropertyValues.of("membership.remote-events.caches=prices")
+		ApplicationContextRunner disabled = built.withPropertyValues("membership.remote-events.enabled=false");
+		disabled.run((context) -> assertThat(context).hasNotFailed());
+		atRunTime(disabled, "membership.remote-events.enabled=true").run((context) -> assertThat(context).getFailure()
+			.hasMessageContaining("membership.remote-events.enabled=true during the build"));
+		atRunTime(built, "membership.remote-events.caches=prices").run(this::assertThatEvictionsApply);
+	}
+
+	/** As with AOT, the property appears after the conditions have been evaluated. */
+	private ApplicationContextRunner atRunTime(ApplicationContextRunner built, String property) {
+		return built
+			.withInitializer((context) -> context.addBeanFactoryPostProcessor((beans) -> TestPropertyValues.of(property)
 				.applyTo(context.getEnvironment(), TestPropertyValues.Type.MAP, "profile")));
-		String advice = "membership.remote-events.enabled=true";
-		listed.run((context) -> assertThat(context).getFailure().hasMessageContaining(advice + " during the build"));
-		listed.withPropertyValues(advice).run(this::assertThatEvictionsApply);
-		for (String off : List.of("membership.enabled=false", "membership.remote-events.enabled=false")) {
-			listed.withPropertyValues(off).run((context) -> assertThat(context).hasNotFailed());
-		}
 	}
 
 	private ApplicationContextRunner shop(boolean lazy) {

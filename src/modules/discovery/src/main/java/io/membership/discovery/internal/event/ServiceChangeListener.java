@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.ResolvableType;
@@ -53,11 +54,13 @@ public final class ServiceChangeListener
 			.find();
 		found.forEach(ServiceChangeListener::checkParameters);
 		this.handlerMethods = found;
-		if (!found.isEmpty() && this.context.getBeanProvider(ServiceEventPublisher.class).getIfAvailable() == null) {
-			logger.warn(
-					"These @OnServiceChange methods are never called, because this application has no service catalog: {}. "
-							+ "Set membership.services.enabled=true and membership.protocol=serf.",
-					found);
+		if (!found.isEmpty() && this.context.getBeanProvider(ServiceEventPublisher.class).getIfAvailable() == null
+				&& Binder.get(this.context.getEnvironment())
+					.bind("membership.services.enabled", Boolean.class)
+					.orElse(true)) {
+			throw found.get(0)
+				.invalidMethodException("is never called, because this application has no service catalog.",
+						"Set membership.protocol=serf, or switch service discovery off with membership.services.enabled=false.");
 		}
 	}
 
