@@ -26,6 +26,11 @@ final class SnapshotReader {
 	/** Longer lines are skipped; names have at most 255 bytes. */
 	private static final int MAX_LINE_BYTES = 4096;
 
+	/** Compaction keeps the file of even the largest cluster far below these limits. */
+	private static final int MAX_FILE_BYTES = 8 << 20;
+
+	private static final int MAX_MEMBERS = 50_000;
+
 	private static final Pattern ADDRESS_PATTERN = Pattern.compile("([0-9.]+|\\[[0-9a-fA-F:.]+\\]):([0-9]{1,5})");
 
 	private static final Pattern NUMBER_PATTERN = Pattern.compile("[0-9]{1,20}");
@@ -52,10 +57,17 @@ final class SnapshotReader {
 		this.rejoinAfterLeave = rejoinAfterLeave;
 	}
 
-	/** Replays the content of a file. */
+	/**
+	 * Replays the content of a file.
+	 * @throws IOException if it cannot be read, or is too large to hold in memory
+	 */
 	void read(InputStream in) throws IOException {
 		ByteArrayOutputStream line = new ByteArrayOutputStream();
+		int size = 0;
 		for (int next = in.read(); next >= 0; next = in.read()) {
+			if (++size > MAX_FILE_BYTES || this.aliveMembers.size() + this.failedMembers.size() > MAX_MEMBERS) {
+				throw new IOException("it exceeds the limit of 8 MiB or 50,000 members");
+			}
 			if (next == '\n') {
 				replayLine(line.toByteArray());
 				line.reset();

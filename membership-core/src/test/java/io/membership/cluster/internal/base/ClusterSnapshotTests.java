@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import io.membership.ConfigException;
 import io.membership.MemberChange;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,6 +59,19 @@ class ClusterSnapshotTests {
 		this.world.awaitAsserted(() -> assertThat(again.alive()).hasSize(3), Duration.ofSeconds(5));
 		this.world.advance(Duration.ofSeconds(60));
 		assertThat(three.get(0).cluster().member("n2").orElseThrow().status()).isEqualTo(MemberStatus.ALIVE);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "3000, 3000", "1, 60000" })
+	void anOversizedSnapshotIsRefusedAndKept(int nameLength, int members) throws IOException {
+		Files.write(this.path,
+				IntStream.range(0, members)
+					.mapToObj((i) -> "alive: " + "n".repeat(nameLength) + i + " 10.0.0.1:1")
+					.toList());
+		long size = Files.size(this.path);
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(new ClusterSnapshot(this.path, false)::read)
+			.withMessageContainingAll("snapshot.path", this.path.toString(), "8 MiB", "50,000 members");
+		assertThat(this.path).hasSize(size);
 	}
 
 	@Test
