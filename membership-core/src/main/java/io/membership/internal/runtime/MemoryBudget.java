@@ -86,6 +86,8 @@ public final class MemoryBudget {
 
 	private final Map<Use, Share> shares = new EnumMap<>(Use.class);
 
+	private volatile double fullestQueueUsage;
+
 	/**
 	 * Creates a budget.
 	 * @param limitBytes size in bytes
@@ -135,17 +137,24 @@ public final class MemoryBudget {
 	}
 
 	/**
-	 * Returns the usage of the fullest share that rejects data when it is full. The
-	 * others are meant to fill up and replace their oldest entries, or have their own
-	 * gauge.
+	 * Records the usage of the fullest broadcast queue. Each queue has a separate limit,
+	 * so it drops messages long before {@link Use#BROADCASTS} is full.
+	 */
+	public void setFullestQueueUsage(double usage) {
+		this.fullestQueueUsage = usage;
+	}
+
+	/**
+	 * Returns the usage of the fullest share or broadcast queue that rejects data when it
+	 * is full. The other shares are meant to fill up and replace their oldest entries, or
+	 * have their own gauge.
 	 * @return its used bytes divided by its limit
 	 */
 	public double fullestShareUsage() {
 		return Stream
-			.of(Use.MEMBERS, Use.ANSWERS, Use.BROADCASTS, Use.TOPIC_REORDER, Use.TOPIC_REASSEMBLY, Use.STREAMS,
-					Use.STATE_CALLS)
+			.of(Use.MEMBERS, Use.ANSWERS, Use.TOPIC_REORDER, Use.TOPIC_REASSEMBLY, Use.STREAMS, Use.STATE_CALLS)
 			.mapToDouble((use) -> share(use).used() / (double) Math.max(1, share(use).limit()))
-			.reduce(0, Math::max);
+			.reduce(this.fullestQueueUsage, Math::max);
 	}
 
 	/** The memory for one use. */

@@ -76,6 +76,8 @@ public final class BroadcastQueues {
 
 	private final BroadcastQueue membershipUpdates;
 
+	private final MemoryBudget budget;
+
 	private final MemoryBudget.Share memory;
 
 	private final LongSupplier nanoClock;
@@ -102,6 +104,7 @@ public final class BroadcastQueues {
 	 */
 	public BroadcastQueues(MemberlistConfig config, IntSupplier clusterSize, IntSupplier maxMembership,
 			MemberlistMetrics metrics, Executor callbacks, MemoryBudget budget, LongSupplier nanoClock) {
+		this.budget = budget;
 		this.memory = budget.share(MemoryBudget.Use.BROADCASTS);
 		this.nanoClock = nanoClock;
 		this.retransmitMultiplier = config.gossip().retransmitMultiplier();
@@ -303,6 +306,12 @@ public final class BroadcastQueues {
 				+ sumOverNonMembershipQueues((queue) -> (queue != this.userQueue) ? queue.estimatedMemoryBytes() : 0)
 				+ this.directUpdateCopies.estimatedMemoryBytes() + this.directMessageCopies.estimatedMemoryBytes()
 				- this.memory.used());
+		double usage = Math.max(this.membershipQueue.memoryUsage(),
+				Math.max(this.directUpdateCopies.memoryUsage(), this.directMessageCopies.memoryUsage()));
+		for (DefaultTransmitLimitedQueue queue : this.nonMembershipQueues) {
+			usage = Math.max(usage, queue.memoryUsage());
+		}
+		this.budget.setFullestQueueUsage(usage);
 		long drops = sumOverNonMembershipQueues(DefaultTransmitLimitedQueue::dropped);
 		this.metrics.add(Counter.BROADCASTS_DROPPED, drops - this.dropCountInMetrics);
 		if (drops > this.dropCountInMetrics && this.dropWarningLimit.tryAcquire(this.nanoClock.getAsLong())) {

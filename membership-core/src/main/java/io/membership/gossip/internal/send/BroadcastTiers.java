@@ -224,6 +224,10 @@ public final class BroadcastTiers {
 		return this.messageBytes + (long) ITEM_OVERHEAD_BYTES * this.items.size();
 	}
 
+	double memoryUsage() {
+		return estimatedMemoryBytes() / (double) this.maxBytes;
+	}
+
 	/**
 	 * Returns whether the items exceed half of {@code maxItems} or half of the memory.
 	 */

@@ -155,6 +155,11 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 		return this.tiers.withLock(BroadcastTiers::estimatedMemoryBytes);
 	}
 
+	/** Returns the estimated memory divided by its limit. */
+	double memoryUsage() {
+		return (this.size > 0) ? this.tiers.withLock(BroadcastTiers::memoryUsage) : 0;
+	}
+
 	/** Returns whether more than half of the capacity or the memory is in use. */
 	public boolean isHalfFull() {
 		int max = this.capacity.getAsInt();

@@ -96,6 +96,7 @@ class BroadcastQueuesTests {
 			this.cluster.advance(Duration.ofMillis(1));
 			assertThat(InternalMemberlist.of(a.memberlist()).metrics().count(Counter.BROADCASTS_DROPPED)).isEqualTo(10);
 			assertThat(log.messages()).singleElement().asString().endsWith("raise membership.limits.memory");
+			assertThat(InternalMemberlist.of(a.memberlist()).metrics().memoryUsage()).isBetween(0.95, 1.0);
 		}
 	}
 
