@@ -1,6 +1,7 @@
 package io.membership.cluster;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -11,6 +12,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,6 +37,32 @@ class EventAgeTests extends ClusterScenario {
 		seed.clearEvents();
 		seed.start();
 		other.sendEvent("new", "1");
+		run(90);
+		assertThat(seed.userEvents()).containsExactly("new=1");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, 3000, true", "1, 3000, false", "1, 20, true", "1, 20, false", "3, 3000, true", "3, 20, true" })
+	void theOnlySeedReceivesNoRecentEventAgainAfterARestart(int others, int millisUntilExit, boolean crash) {
+		SimulatedMember seed = start("seed", UnaryOperator.identity());
+		for (int i = 0; i < others; i++) {
+			start("other" + i, (config) -> config,
+					(gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of(seed.joinAddress()))));
+		}
+		run(15);
+		node(1).sendEvent("old", "1");
+		this.world.advance(Duration.ofMillis(millisUntilExit));
+		assertThat(seed.userEvents()).containsExactly("old=1");
+		if (crash) {
+			seed.crash();
+		}
+		else {
+			seed.stop();
+		}
+		run(2);
+		seed.clearEvents();
+		seed.start();
+		node(1).sendEvent("new", "1");
 		run(90);
 		assertThat(seed.userEvents()).containsExactly("new=1");
 	}

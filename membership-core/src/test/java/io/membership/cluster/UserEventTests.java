@@ -23,6 +23,9 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -71,6 +74,40 @@ class UserEventTests extends ClusterScenario {
 		run(5);
 		assertThat(node(0).userEvents()).containsExactly("deploy=a", "deploy=b", "other=a");
 		assertThat(node(1).userEvents()).containsExactlyInAnyOrder("deploy=a", "deploy=b", "other=a");
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 478 })
+	void equalEventsThatMembersPublishAtTheSameTimeAllArrive(int size) {
+		form(3);
+		this.nodes.forEach((node) -> node.cluster().publish("tick", new byte[size], false));
+		run(90);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).hasSize(3));
+		assertThat(failure(node(0).cluster().publish("tick", new byte[479], false)))
+			.isInstanceOf(IllegalArgumentException.class);
+	}
+
+	@Test
+	void equalEventsFromBothSidesOfAPartitionAllArriveAfterItHeals() {
+		form(3);
+		this.world.partition(this.nodes.stream().map(List::of).toList());
+		run(60);
+		this.nodes.forEach((node) -> node.sendEvent("tick", ""));
+		run(60);
+		this.world.heal();
+		run(120);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).hasSize(3));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0 7 0 7, 1", "7 0 7, 1", "0 7 8 0 7 8, 2", "7 0 8 7 8 0, 2" })
+	void aCopyThatHasLostItsIdIsNotAnotherEvent(String ids, int events) {
+		form(2);
+		for (String id : ids.split(" ")) {
+			inject(node(0), new SerfMessage.UserEvent(100, "tick", bytes(""), false, "", 0, Long.parseLong(id)));
+		}
+		run(90);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).hasSize(events));
 	}
 
 	@Test

@@ -180,7 +180,7 @@ class SerfInteropTests {
 		SerfAgent one = agent("one", Map.of("profile", "local"));
 		result(this.cluster.join(List.of(one.address()), false), "the join");
 		eventually(() -> assertThat(one.serf().run("members")).contains("java"));
-		SerfMessage event = new SerfMessage.UserEvent(20, "deploy", new byte[] { 'v', '7' }, false, span, 0);
+		SerfMessage event = new SerfMessage.UserEvent(20, "deploy", new byte[] { 'v', '7' }, false, span, 0, 77);
 		InetSocketAddress agent = this.cluster.member("one").orElseThrow().address();
 		result(this.cluster.memberlist().sendReliable(agent, SerfCodec.encode(event)), "the message to the agent only");
 		eventually(() -> {
@@ -194,6 +194,26 @@ class SerfInteropTests {
 		assertThat(result(this.cluster.query(load, new QueryListener() {
 		}).result(), "the answer").answers()).singleElement()
 			.satisfies((answer) -> assertThat(answer.payload()).asString().contains("load of one for x"));
+		assertThat(one.errors()).isEmpty();
+	}
+
+	@Test
+	void equalEventsThatAnAgentRelaysAndReturnsWithoutTheirIdsRunOnceEach() throws Exception {
+		SerfAgent one = agent("one", Map.of("profile", "local"));
+		result(this.cluster.join(List.of(one.address()), false), "the join");
+		SerfMessage.UserEvent event = new SerfMessage.UserEvent(20, "tick", new byte[] { 'x' }, false);
+		InetSocketAddress agent = this.cluster.member("one").orElseThrow().address();
+		result(this.cluster.memberlist().sendReliable(agent, SerfCodec.encode(event.withId(7))), "the message");
+		eventually(() -> assertThat(userEvents()).hasSize(1));
+		result(this.cluster.memberlist()
+			.sendReliable(this.cluster.memberlist().localMember().address(), SerfCodec.encode(event.withId(8))),
+				"the message");
+		result(this.cluster.join(List.of(one.address()), false), "the exchange of states");
+		result(this.cluster.publish("last", new byte[0], false), "the event");
+		eventually(() -> {
+			assertThat(userEvents()).hasSize(3).last().isEqualTo("last=");
+			assertThat(userEvents(one)).containsExactly("tick", "last");
+		});
 		assertThat(one.errors()).isEmpty();
 	}
 

@@ -89,8 +89,15 @@ public sealed interface SerfMessage {
 	 * @param name its name
 	 * @param payload its payload
 	 * @param ageMillis its minimum age, unsigned and not validated; 0 from Serf agents
+	 * @param id its {@link UserEvent#id()}; 0 from Serf agents
 	 */
-	record Event(String name, byte @Nullable [] payload, long ageMillis) {
+	record Event(String name, byte @Nullable [] payload, long ageMillis, long id) {
+
+		/** Creates an event without an ID. */
+		public Event(String name, byte @Nullable [] payload, long ageMillis) {
+			this(name, payload, ageMillis, 0);
+		}
+
 	}
 
 	/**
@@ -104,9 +111,11 @@ public sealed interface SerfMessage {
 	 * @param traceParent the sender's span, as in W3C's header traceparent, not
 	 * validated; empty for none. Serf agents skip it, and pass it on
 	 * @param ageMillis its age in the push/pull that it was taken from, or 0
+	 * @param id distinguishes events with the same time, name and payload; 0 if it has
+	 * none
 	 */
 	record UserEvent(long ltime, String name, byte @Nullable [] payload, boolean coalesce, String traceParent,
-			long ageMillis) implements SerfMessage {
+			long ageMillis, long id) implements SerfMessage {
 
 		/**
 		 * Creates an event that belongs to no trace.
@@ -119,9 +128,20 @@ public sealed interface SerfMessage {
 			this(ltime, name, payload, coalesce, "", 0);
 		}
 
+		/** Creates an event without an ID. */
+		public UserEvent(long ltime, String name, byte @Nullable [] payload, boolean coalesce, String traceParent,
+				long ageMillis) {
+			this(ltime, name, payload, coalesce, traceParent, ageMillis, 0);
+		}
+
 		@Override
 		public SerfMessageType type() {
 			return SerfMessageType.USER_EVENT;
+		}
+
+		public UserEvent withId(long newId) {
+			return new UserEvent(this.ltime, this.name, this.payload, this.coalesce, this.traceParent, this.ageMillis,
+					newId);
 		}
 
 	}

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the fields of Serf's messages. Fields are read in the order in which Serf
- * declares them, and written in ASCII order. "Age", "Run", "ToRun" and "TraceParent" are
- * extensions of this library, which Serf agents ignore.
+ * declares them, and written in ASCII order. "Age", "EID", "Run", "ToRun" and
+ * "TraceParent" are extensions of this library, which Serf agents ignore.
  */
 final class SerfSchemas {
 
@@ -91,23 +91,28 @@ final class SerfSchemas {
 
 	private static Event readEvent(MsgpackReader in) throws WireException {
 		StructReader fields = in.struct();
-		return new Event(fields.text("Name"), fields.bytes("Payload"), fields.u64("Age"));
+		return new Event(fields.text("Name"), fields.bytes("Payload"), fields.u64("Age"), fields.u64("EID"));
 	}
 
 	private static void writeEvent(MsgpackWriter out, Event event) {
-		out.struct().optionalU64("Age", event.ageMillis()).text("Name", event.name()).bytes("Payload", event.payload());
+		out.struct()
+			.optionalU64("Age", event.ageMillis())
+			.optionalU64("EID", event.id())
+			.text("Name", event.name())
+			.bytes("Payload", event.payload());
 	}
 
 	static UserEvent readUserEvent(MsgpackReader in) throws WireException {
 		StructReader fields = in.struct();
 		return new UserEvent(fields.u64("LTime"), fields.text("Name"), fields.bytes("Payload"), fields.bool("CC"),
-				fields.text("TraceParent"), fields.u64("Age"));
+				fields.text("TraceParent"), fields.u64("Age"), fields.u64("EID"));
 	}
 
 	static void writeUserEvent(MsgpackWriter out, UserEvent event) {
 		out.struct()
 			.optionalU64("Age", event.ageMillis())
 			.bool("CC", event.coalesce())
+			.optionalU64("EID", event.id())
 			.u64("LTime", event.ltime())
 			.text("Name", event.name())
 			.bytes("Payload", event.payload())

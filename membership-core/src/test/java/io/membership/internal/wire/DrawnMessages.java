@@ -87,7 +87,7 @@ final class DrawnMessages {
 			case 2 -> new SerfMessage.PushPull(u64(), this.draw.map(40, this::text, this::u64),
 					this.draw.list(20, this::text), u64(), this.draw.list(20, () -> this.draw.orNull(this::slot)),
 					u64());
-			case 3 -> new SerfMessage.UserEvent(u64(), text(), bytes(), this.draw.bool(), text(), u64());
+			case 3 -> new SerfMessage.UserEvent(u64(), text(), bytes(), this.draw.bool(), text(), u64(), u64());
 			case 4 -> new SerfMessage.Query(u64(), u32(), bytes(), port(), text(),
 					this.draw.list(20, () -> SerfCodec.encodeFilter(filter())), u32(), u8(), u64(), text(), bytes(),
 					text(), u64(), u64());
@@ -104,7 +104,8 @@ final class DrawnMessages {
 	}
 
 	private SerfMessage.EventSlot slot() {
-		return new SerfMessage.EventSlot(u64(), this.draw.list(5, () -> new SerfMessage.Event(text(), bytes(), u64())));
+		return new SerfMessage.EventSlot(u64(),
+				this.draw.list(5, () -> new SerfMessage.Event(text(), bytes(), u64(), u64())));
 	}
 
 	private SerfMessage.MemberRecord memberRecord() {

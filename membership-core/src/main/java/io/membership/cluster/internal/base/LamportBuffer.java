@@ -141,6 +141,13 @@ public final class LamportBuffer<K, E> {
 				: remember(claimSlot(time), key, entry);
 	}
 
+	/** Returns the remembered entry with a time and a key, if there is one. */
+	public @Nullable E find(long time, K key) {
+		MutableSlot<K, E> slot = (this.slots.length > 0)
+				? this.slots[(int) Long.remainderUnsigned(time, this.slotCount)] : null;
+		return (slot != null && slot.time == time) ? slot.entries.get(key) : null;
+	}
+
 	/** Returns the slot for a time, evicting an earlier time at the same ring index. */
 	private MutableSlot<K, E> claimSlot(long time) {
 		if (this.slots.length == 0) {

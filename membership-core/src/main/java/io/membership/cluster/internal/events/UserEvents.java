@@ -9,6 +9,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 import io.membership.cluster.SerfEvent;
@@ -46,24 +47,30 @@ public final class UserEvents {
 	 * How long an event that is published without peers waits for one to join. This
 	 * covers members that start together, but not one that starts later. For the same
 	 * reason, a member delivers events that were published up to this long before it
-	 * started.
+	 * started, unless an earlier run may have handled them.
 	 */
 	static final Duration MAX_WAIT_FOR_FIRST_PEER = Duration.ofSeconds(10);
 
 	/** Limits a received age, so that arithmetic in nanoseconds cannot overflow. */
 	private static final long MAX_AGE_MILLIS = Duration.ofDays(3650).toMillis();
 
-	private record BufferedEvent(String name, byte @Nullable [] payload, long sentAtNanos) {
+	private static final long ID_BOUND = 1L << 32;
+
+	private record BufferedEvent(String name, byte @Nullable [] payload, long sentAtNanos, AtomicLong id) {
 
 		SerfMessage.Event toWire(long now) {
-			return new SerfMessage.Event(this.name, this.payload,
-					TimeUnit.NANOSECONDS.toMillis(now - this.sentAtNanos));
+			return new SerfMessage.Event(this.name, this.payload, TimeUnit.NANOSECONDS.toMillis(now - this.sentAtNanos),
+					this.id.get());
 		}
 
 	}
 
-	/** Identifies an event among those of the same time: name and payload. */
-	private record Key(String name, ByteBuffer payload) {
+	/**
+	 * Identifies an event among those of the same time.
+	 *
+	 * @param id 0 for the first event with this name and payload, whatever its ID
+	 */
+	private record Key(String name, ByteBuffer payload, long id) {
 
 	}
 
@@ -98,6 +105,12 @@ public final class UserEvents {
 	/** Whether this member has exchanged its state in this run. */
 	private boolean stateExchanged;
 
+	/**
+	 * Whether a peer's state has listed this member. In the first state, that reveals a
+	 * restart.
+	 */
+	private boolean knownToPeers;
+
 	public UserEvents(ClusterContext context, Clocks clocks, Broadcasts broadcasts, EventDispatcher dispatcher,
 			BooleanSupplier hasOtherMembers) {
 		this.hasOtherMembers = hasOtherMembers;
@@ -121,14 +134,19 @@ public final class UserEvents {
 	 * @throws IllegalArgumentException if it is too large
 	 */
 	void send(EventContent content, boolean includeSelf, Runnable finished) {
-		SerfMessage.UserEvent event = createMessage(content);
+		SerfMessage.UserEvent plain = createMessage(content);
+		SerfMessage.UserEvent fitting = dropTraceUnlessFits(plain);
+		byte[] encoded = includeSelf ? encodeAndCheckSize(fitting) : SerfCodec.encode(fitting);
+		// The ID does not count toward the size limit, which no receiver checks.
+		SerfMessage.UserEvent event = fitting.withId(this.context.runtime().random().nextLong(1, ID_BOUND));
+		byte[] identified = SerfCodec.encode(event);
 		this.broadcasts.events()
-			.originate(includeSelf ? encodeAndCheckSize(event) : encodeWithTraceIfFits(event), finished,
+			.originate(this.broadcasts.events().fitsInPacket(identified) ? identified : encoded, finished,
 					newNoPeerTimeout());
 		this.clocks.event().increment();
 		recordIfNew(event);
 		if (includeSelf) {
-			dispatchEvent(event);
+			dispatchEvent(plain);
 		}
 	}
 
@@ -169,17 +187,16 @@ public final class UserEvents {
 				content.coalesce(), (span != null) ? span : "", 0);
 	}
 
-	/** Encodes an event, omitting its trace context if it would not fit otherwise. */
-	private byte[] encodeWithTraceIfFits(SerfMessage.UserEvent event) {
+	/** Omits the trace context of an event if it would not fit otherwise. */
+	private SerfMessage.UserEvent dropTraceUnlessFits(SerfMessage.UserEvent event) {
 		byte[] encoded = SerfCodec.encode(event);
 		boolean fits = encoded.length <= this.context.config().events().sizeLimit()
 				&& this.broadcasts.events().fitsInPacket(encoded);
-		return fits ? encoded : SerfCodec
-			.encode(new SerfMessage.UserEvent(event.ltime(), event.name(), event.payload(), event.coalesce()));
+		return fits ? event : new SerfMessage.UserEvent(event.ltime(), event.name(), event.payload(), event.coalesce());
 	}
 
 	private byte[] encodeAndCheckSize(SerfMessage.UserEvent event) {
-		byte[] encoded = encodeWithTraceIfFits(event);
+		byte[] encoded = SerfCodec.encode(dropTraceUnlessFits(event));
 		int limit = this.context.config().events().sizeLimit();
 		if (encoded.length > limit) {
 			throw new MessageTooLargeException(
@@ -253,7 +270,8 @@ public final class UserEvents {
 	}
 
 	private void dispatchEvent(SerfMessage.UserEvent event) {
-		if (this.replayRequests == 0 && this.startedAtNanos - sentAtNanos(event) > MAX_WAIT_FOR_FIRST_PEER.toNanos()) {
+		long margin = this.knownToPeers ? 0 : MAX_WAIT_FOR_FIRST_PEER.toNanos();
+		if (this.replayRequests == 0 && this.startedAtNanos - sentAtNanos(event) > margin) {
 			// The event predates this member, so it is not delivered. It stays in the
 			// buffer because a Serf agent may offer it again without an age, and it would
 			// then be delivered as a new event.
@@ -266,14 +284,25 @@ public final class UserEvents {
 
 	/** Adds an event to the Lamport buffer, and returns whether it is new there. */
 	private boolean recordIfNew(SerfMessage.UserEvent event) {
-		boolean unseen = this.buffer.offer(event.ltime(),
-				new Key(event.name(), ByteBuffer.wrap(WireBytes.orEmpty(event.payload()))),
-				new BufferedEvent(event.name(), event.payload(), sentAtNanos(event))) == LamportBuffer.Verdict.NEW;
+		boolean unseen = this.buffer.offer(event.ltime(), identify(event), new BufferedEvent(event.name(),
+				event.payload(), sentAtNanos(event), new AtomicLong(event.id()))) == LamportBuffer.Verdict.NEW;
 		if (unseen) {
 			this.receivedLamportTimes.add(event.ltime());
 		}
 		reportMissedEvents();
 		return unseen;
+	}
+
+	/**
+	 * Returns the key of an event. A Serf agent drops the ID in a push/pull, so a copy
+	 * without one may be any equal event, and must not count as another. If such a copy
+	 * came first, it adopts the next ID that arrives.
+	 */
+	private Key identify(SerfMessage.UserEvent event) {
+		Key key = new Key(event.name(), ByteBuffer.wrap(WireBytes.orEmpty(event.payload())), 0);
+		BufferedEvent first = this.buffer.find(event.ltime(), key);
+		boolean isFirst = first == null || first.id().compareAndSet(0, event.id()) || first.id().get() == event.id();
+		return isFirst ? key : new Key(key.name(), key.payload(), event.id());
 	}
 
 	/**
@@ -354,6 +383,7 @@ public final class UserEvents {
 			expectEventsFrom(earliestEventTime(remote));
 		}
 		this.hasEverJoined |= join;
+		this.knownToPeers |= remote.statusLtimes().containsKey(this.context.name());
 		reportMissedEvents();
 		List<byte[]> newEvents = deliverNewEvents(remote);
 		if (this.stateExchanged) {
@@ -401,7 +431,7 @@ public final class UserEvents {
 			if (slot != null) {
 				for (SerfMessage.Event entry : slot.events()) {
 					SerfMessage.UserEvent event = new SerfMessage.UserEvent(slot.ltime(), entry.name(), entry.payload(),
-							false, "", entry.ageMillis());
+							false, "", entry.ageMillis(), entry.id());
 					if (!dropIfOversized(event) && recordIfNew(event)) {
 						dispatchEvent(event);
 						encoded.add(SerfCodec.encode(event));
