@@ -170,8 +170,9 @@ public interface Cluster extends Membership {
 	 * @param listener receives acks and answers; not called if the query is invalid or
 	 * this member is not running
 	 * @return the query; its futures fail with an {@link IllegalStateException} if this
-	 * member is not running, and with a {@link RejectedExecutionException} if it is for
-	 * one member that already has 2,000 of this member's calls to answer
+	 * member is not running, and with a {@link RejectedExecutionException} if too many
+	 * queries or calls are open. In a burst, a query can wait for earlier ones, and its
+	 * timeout starts when it is sent
 	 */
 	PendingQuery query(QueryRequest request, QueryListener listener);
 

@@ -19,9 +19,14 @@ public abstract class DefaultQueryRequest implements QueryRequest {
 	abstract ByteBuffer payloadBuffer();
 
 	@Override
-	@SuppressWarnings("ByteBufferBackingArray") // The buffer wraps a whole array.
 	public byte[] payload() {
-		return payloadBuffer().array().clone();
+		return payloadWithoutCopy(this).clone();
+	}
+
+	/** Returns the payload of a request, which the caller must not modify. */
+	@SuppressWarnings("ByteBufferBackingArray") // The buffer wraps a whole array.
+	public static byte[] payloadWithoutCopy(QueryRequest request) {
+		return (request instanceof DefaultQueryRequest own) ? own.payloadBuffer().array() : request.payload();
 	}
 
 	@Value.Check

@@ -161,12 +161,16 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 
 	@Override
 	public boolean fitsResponseLimit(byte[] payload) {
-		return encodeResponse(payload).length <= limits().responseSizeLimit();
+		return payload.length <= limits().responseSizeLimit()
+				&& encodeResponse(payload).length <= limits().responseSizeLimit();
 	}
 
 	@Override
 	public CompletableFuture<@Nullable Void> respond(byte[] payload) {
-		byte[] encoded = encodeResponse(payload);
+		// A payload far above both limits stands in for its encoding, whose copies could
+		// exhaust the heap.
+		int limit = Math.max(limits().responseSizeLimit(), limits().streamResponseSizeLimit());
+		byte[] encoded = (payload.length > 2L * limit) ? payload : encodeResponse(payload);
 		boolean packet = encoded.length <= limits().responseSizeLimit();
 		boolean stream = this.message.acceptsStreamedAnswers() && limits().streamResponseSizeLimit() > 0;
 		if (!packet && !(stream && payload.length <= limits().streamResponseSizeLimit())) {

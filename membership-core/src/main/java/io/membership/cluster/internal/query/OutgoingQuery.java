@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -70,6 +71,8 @@ final class OutgoingQuery implements PendingQuery {
 
 	private final CompletableFuture<@Nullable Void> sent = new CompletableFuture<>();
 
+	private final CompletableFuture<@Nullable Void> delivered = new CompletableFuture<>();
+
 	private final CompletableFuture<QueryResult> result = new CompletableFuture<>();
 
 	private final Set<String> acks = new LinkedHashSet<>();
@@ -97,6 +100,8 @@ final class OutgoingQuery implements PendingQuery {
 
 	private long runId;
 
+	private int memberCount;
+
 	private int maxReplies;
 
 	/** The memory that large answers take until the query ends. */
@@ -121,6 +126,12 @@ final class OutgoingQuery implements PendingQuery {
 		loopCalls.failOnClose(this.result);
 	}
 
+	/** Fails a query that was never passed to the event loop. Any thread. */
+	void reject(RejectedExecutionException cause) {
+		this.sent.completeExceptionally(cause);
+		this.result.completeExceptionally(cause);
+	}
+
 	QueryRequest request() {
 		return this.request;
 	}
@@ -138,6 +149,7 @@ final class OutgoingQuery implements PendingQuery {
 		this.lamportTime = message.ltime();
 		this.id = message.id();
 		this.runId = message.run();
+		this.memberCount = members;
 		this.maxReplies = 2 * members + EXTRA_REPLIES_ALLOWED;
 	}
 
@@ -149,6 +161,14 @@ final class OutgoingQuery implements PendingQuery {
 	/** Called when the query has been registered, just before it is transmitted. */
 	void markSent() {
 		this.sent.complete(null);
+	}
+
+	/**
+	 * Returns the future that completes when all members have replied, the query has
+	 * ended, or its gossip has.
+	 */
+	CompletableFuture<@Nullable Void> delivered() {
+		return this.delivered;
 	}
 
 	/** Handles a reply with the ID of this query. */
@@ -170,6 +190,9 @@ final class OutgoingQuery implements PendingQuery {
 		}
 		else {
 			onAnswer(from, WireBytes.orEmpty(response.payload()));
+		}
+		if (this.answers.size() + this.refusals.size() >= this.memberCount) {
+			this.delivered.complete(null);
 		}
 	}
 
@@ -268,6 +291,7 @@ final class OutgoingQuery implements PendingQuery {
 		if (!this.closed) {
 			this.closed = true;
 			this.closeActions.forEach(Runnable::run);
+			this.delivered.complete(null);
 			this.memory.adjustUsed(-this.reservedBytes);
 			this.refusals.values().removeIf(String::isEmpty);
 			QueryResult all = new QueryResult(List.copyOf(this.acks), this.answers, this.refusals);

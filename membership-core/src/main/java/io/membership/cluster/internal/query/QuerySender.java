@@ -4,11 +4,9 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -24,6 +22,7 @@ import io.membership.cluster.internal.MessageTooLargeException;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Member;
@@ -55,13 +54,9 @@ public final class QuerySender {
 	/** Limits retransmissions to 4,000 a second, or they would multiply an overload. */
 	private static final long RETRANSMIT_NANOS_PER_QUERY = 250_000;
 
-	/**
-	 * Without a limit, a caller that outpaces a member fills its own heap and event loop,
-	 * and every call is late.
-	 */
-	private static final int MAX_OPEN_CALLS_PER_MEMBER = 2000;
+	private final OpenCalls openCalls;
 
-	private final Map<List<String>, Integer> openCallsByRecipient = new ConcurrentHashMap<>();
+	private final QueryThrottle throttle;
 
 	private final RateLimit warningLimit = new RateLimit(Duration.ofMinutes(1));
 
@@ -104,12 +99,13 @@ public final class QuerySender {
 		this.pendingQueries = pendingQueries;
 		this.receiver = receiver;
 		this.loopCalls = loopCalls;
+		this.openCalls = new OpenCalls(context.memory().limit());
+		this.throttle = new QueryThrottle(context);
 	}
 
 	/** Returns the timeout for the current size of the cluster. Any thread. */
 	public static Duration defaultTimeout(ClusterConfig config, Memberlist memberlist) {
-		int present = memberlist.count(MemberStatus.ALIVE) + memberlist.count(MemberStatus.SUSPECT);
-		int scale = (int) Math.ceil(Math.log10(Math.max(1, present) + 1.0));
+		int scale = (int) Math.ceil(Math.log10(Math.max(1, presentCount(memberlist)) + 1.0));
 		return config.memberlist()
 			.gossip()
 			.interval()
@@ -117,16 +113,17 @@ public final class QuerySender {
 			.multipliedBy(scale);
 	}
 
+	private static int presentCount(Memberlist memberlist) {
+		return memberlist.count(MemberStatus.ALIVE) + memberlist.count(MemberStatus.SUSPECT);
+	}
+
 	/**
-	 * Sends a query. An invalid one has failed when this method returns. Any thread.
+	 * Sends a query. An invalid or rejected one has failed when this method returns. Any
+	 * thread.
 	 * @param awaitedMembers the members whose replies or departures end a broadcast
 	 * query; {@code null} to let it run until its timeout
 	 */
 	public PendingQuery sendQuery(QueryRequest request, QueryListener listener, @Nullable Set<String> awaitedMembers) {
-		if (this.openCallsByRecipient.getOrDefault(request.nodes(), 0) >= MAX_OPEN_CALLS_PER_MEMBER) {
-			return new RefusedQuery(new RejectedExecutionException(MAX_OPEN_CALLS_PER_MEMBER
-					+ " calls to that member are waiting for an answer. Wait for them before you make more"));
-		}
 		Duration wanted = request.timeout();
 		Duration timeout = (wanted != null && !wanted.isZero())
 				? Collections.min(List.of(wanted, IncomingQuery.MAX_TIMEOUT))
@@ -143,25 +140,46 @@ public final class QuerySender {
 						"A query must have a relay factor from 0 to 255 and a timeout that is not negative");
 			}
 			List<byte[]> filters = QueryFilters.encode(request);
-			long flags = flagsFor(request)
-					| (needsStreamOrThrowIfTooLarge(request, filters, timeout) ? SerfMessage.Query.FLAG_ON_STREAM : 0);
+			SerfMessage.Query draft = createMessage(request, ID_BOUND - 1, filters, flagsFor(request), timeout,
+					request.isDirect() ? SerfMessage.Query.NO_RUN : 0)
+				.withoutTrace();
+			long flags = draft.flags() | (needsStreamOrThrowIfTooLarge(draft) ? SerfMessage.Query.FLAG_ON_STREAM : 0);
 			OutgoingQuery query = new OutgoingQuery(request, listener, awaitedMembers, this.loopCalls, this.context,
 					() -> this.warningLimit.tryAcquire(this.context.now()),
 					(cancelled) -> this.context.runtime().execute(() -> this.pendingQueries.close(cancelled)));
-			if (request.isDirect()) {
-				this.openCallsByRecipient.merge(request.nodes(), 1, Integer::sum);
-				query.whenClosed(() -> this.openCallsByRecipient.computeIfPresent(request.nodes(),
-						(name, count) -> (count > 1) ? count - 1 : null));
-			}
-			this.context.runtime().execute(() -> {
+			admit(query, IncomingQuery.sizeOf(draft), () -> {
 				long toRun = request.isDirect() ? this.runIdLookup.applyAsLong(request.nodes().get(0)) : 0;
 				registerAndTransmit(query,
 						createMessage(request, nextSequenceNumber(), filters, flags, timeout, toRun));
 			});
 			return query;
 		}
-		catch (IllegalArgumentException | IllegalStateException ex) {
+		catch (IllegalArgumentException | IllegalStateException | RejectedExecutionException ex) {
 			return new RefusedQuery(ex);
+		}
+	}
+
+	/**
+	 * Has the event loop send a query.
+	 * @throws RejectedExecutionException if too many are open
+	 */
+	private void admit(OutgoingQuery query, int bytes, Runnable send) {
+		try {
+			if (query.request().isDirect()) {
+				String member = query.request().nodes().get(0);
+				this.openCalls.open(member, bytes);
+				query.whenClosed(() -> this.openCalls.close(member, bytes));
+			}
+			else if (!query.request().name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)) {
+				// An application's burst must not delay key requests or a name conflict.
+				this.throttle.submit(presentCount(this.memberlist), bytes, query.delivered(), send);
+				return;
+			}
+			this.context.runtime().execute(send);
+		}
+		catch (RejectedExecutionException ex) {
+			query.reject(ex);
+			throw ex;
 		}
 	}
 
@@ -169,32 +187,31 @@ public final class QuerySender {
 	 * Returns whether a direct query is too large for a packet.
 	 * @throws IllegalArgumentException if the query cannot be sent at all
 	 */
-	private boolean needsStreamOrThrowIfTooLarge(QueryRequest request, List<byte[]> filters, Duration timeout) {
+	private boolean needsStreamOrThrowIfTooLarge(SerfMessage.Query message) {
 		QueryLimits limits = this.context.config().queries();
-		SerfMessage.Query message = createMessage(request, ID_BOUND - 1, filters, flagsFor(request), timeout,
-				request.isDirect() ? SerfMessage.Query.NO_RUN : 0)
-			.withoutTrace();
-		byte[] encoded = SerfCodec.encode(message);
-
+		int packetBytes = this.context.config().memberlist().gossip().udpBufferSize();
+		byte[] payload = WireBytes.orEmpty(message.payload());
+		// A payload that no packet can carry stands in for its encoding, whose copies
+		// could exhaust the heap.
+		byte[] encoded = (payload.length > Math.max(packetBytes, limits.sizeLimit())) ? payload
+				: SerfCodec.encode(message);
 		if (fitsInPacket(message, encoded)) {
 			return false;
 		}
-		if (request.isDirect()) {
-			int size = WireBytes.orEmpty(message.payload()).length;
-			if (size > limits.streamResponseSizeLimit()) {
-				throw new IllegalArgumentException("The query '" + SafeText.of(request.name()) + "' has " + size
-						+ " bytes, which exceeds the limit of " + limits.streamResponseSizeLimit()
+		if (message.noBroadcast()) {
+			if (payload.length > limits.streamResponseSizeLimit()) {
+				throw new IllegalArgumentException("The query '" + SafeText.of(message.name()) + "' has "
+						+ payload.length + " bytes, which exceeds the limit of " + limits.streamResponseSizeLimit()
 						+ " bytes. Send less, or raise membership.queries.stream-response-size-limit on all members");
 			}
 			return true;
 		}
 		if (encoded.length > limits.sizeLimit()) {
 			throw new MessageTooLargeException("query exceeds limit of " + limits.sizeLimit() + " bytes", "'"
-					+ SafeText.of(request.name()) + "' has " + encoded.length
+					+ SafeText.of(message.name()) + "' has " + encoded.length
 					+ " bytes when encoded. Send less, ask one member at a time, or raise membership.queries.size-limit");
 		}
-		this.broadcasts.queries()
-			.requireFitsInPacket(encoded, this.context.config().memberlist().gossip().udpBufferSize());
+		this.broadcasts.queries().requireFitsInPacket(encoded, packetBytes);
 		return false;
 	}
 
@@ -221,7 +238,8 @@ public final class QuerySender {
 		long run = request.isDirect() ? this.memberlist.runId() + number / ID_BOUND : 0;
 		return new SerfMessage.Query(this.clocks.query().time(), number % ID_BOUND, own.getAddress().getAddress(),
 				own.getPort(), this.context.name(), filters, flags, request.relayFactor(), timeout.toNanos(),
-				request.name(), request.payload(), Objects.requireNonNullElse(request.traceParent(), ""), run, toRun);
+				request.name(), DefaultQueryRequest.payloadWithoutCopy(request),
+				Objects.requireNonNullElse(request.traceParent(), ""), run, toRun);
 	}
 
 	private long flagsFor(QueryRequest request) {
@@ -244,7 +262,9 @@ public final class QuerySender {
 		// answers of a query that has ended.
 		this.context.schedule(Duration.ofNanos(message.timeoutNanos()), () -> closeQuery(id));
 		if (!query.request().isDirect()) {
-			this.broadcasts.queries().originate(encoded, null, () -> this.pendingQueries.get(id) == null);
+			CompletableFuture<@Nullable Void> delivered = query.delivered();
+			this.broadcasts.queries()
+				.originate(encoded, () -> delivered.complete(null), () -> this.pendingQueries.get(id) == null);
 			this.receiver.processIfNew(message, 0);
 			closeWhenAwaitedMembersAreGone(id);
 		}

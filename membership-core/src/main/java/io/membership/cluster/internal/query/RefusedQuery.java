@@ -7,8 +7,8 @@ import io.membership.cluster.QueryResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query that was not sent because it is invalid, this member is not running, or its
- * recipient has too many open calls.
+ * A query that was not sent because it is invalid, this member is not running, or too
+ * many are open.
  *
  * @param cause fails its futures
  */

@@ -1,0 +1,89 @@
+package io.membership.cluster.internal.query;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.cluster.internal.base.LamportBuffer;
+import io.membership.internal.runtime.MemoryBudget;
+
+/**
+ * Limits this member's broadcast queries in flight. An unlimited burst would overrun the
+ * broadcast queues, the Lamport buffers of the receivers, and the socket that receives
+ * the answers, and its results would silently lack members. The backlog is short, because
+ * a query's timeout starts only when it is sent. Confined to the event loop, except for
+ * {@link #submit}.
+ */
+final class QueryThrottle {
+
+	private static final int MIN_SENDERS = 4;
+
+	private static final int MAX_SENDERS = 16;
+
+	private static final int ACCEPTED_TO_IN_FLIGHT_RATIO = 4;
+
+	/** Half of the memory of a broadcast queue, which other messages need too. */
+	private static final int BROADCAST_MEMORY_DIVISOR = 20;
+
+	private final ClusterContext context;
+
+	/** The number of queries that are waiting or in flight. */
+	private final AtomicInteger acceptedCount = new AtomicInteger();
+
+	private final Deque<WaitingQuery> waiting = new ArrayDeque<>();
+
+	private int inFlightCount;
+
+	private long inFlightBytes;
+
+	QueryThrottle(ClusterContext context) {
+		this.context = context;
+	}
+
+	/**
+	 * Sends a query when its turn comes. Any thread.
+	 * @param members the size of the cluster, whose members share the Lamport buffer
+	 * @param delivered completes when the query is no longer in flight, or is canceled
+	 * @throws RejectedExecutionException if the backlog is full
+	 */
+	void submit(int members, int bytes, CompletableFuture<?> delivered, Runnable send) {
+		int maxInFlight = Math.max(1, Math.min(LamportBuffer.DEFAULT_SIZE, this.context.config().queries().buffer())
+				/ Math.min(Math.max(members, MIN_SENDERS), MAX_SENDERS));
+		int max = ACCEPTED_TO_IN_FLIGHT_RATIO * maxInFlight;
+		if (this.acceptedCount.getAndUpdate((count) -> (count < max) ? count + 1 : count) >= max) {
+			throw new RejectedExecutionException(
+					max + " queries have not reached all members yet. Wait for them before you send more");
+		}
+		this.context.runtime().execute(() -> {
+			this.waiting.add(new WaitingQuery(maxInFlight, bytes, delivered, send));
+			sendWaitingQueries();
+		});
+	}
+
+	private void sendWaitingQueries() {
+		long maxBytes = this.context.memory().share(MemoryBudget.Use.BROADCASTS).limit() / BROADCAST_MEMORY_DIVISOR;
+		while (!this.waiting.isEmpty() && this.inFlightCount < this.waiting.element().maxInFlight()
+				&& this.inFlightBytes < maxBytes) {
+			WaitingQuery query = this.waiting.remove();
+			this.inFlightCount++;
+			this.inFlightBytes += query.bytes();
+			if (!query.delivered().isDone()) {
+				query.send().run();
+			}
+			// Continue in a separate task, because a broadcast queue can be the caller.
+			query.delivered().thenRun(() -> this.context.runtime().execute(() -> {
+				this.inFlightCount--;
+				this.inFlightBytes -= query.bytes();
+				this.acceptedCount.decrementAndGet();
+				sendWaitingQueries();
+			}));
+		}
+	}
+
+	private record WaitingQuery(int maxInFlight, int bytes, CompletableFuture<?> delivered, Runnable send) {
+	}
+
+}
