@@ -271,7 +271,9 @@ public interface ClusterTemplate {
 	 * replied, has failed, or has been gone for a second after leaving, or at the
 	 * timeout. Delivery is best effort, so check which members are missing. A member
 	 * whose handler fails, or whose answer cannot be converted, is logged and omitted. A
-	 * query has up to 1 KB, and an answer up to 1 MiB.
+	 * query has up to 1 KB, and an answer up to 1 MiB. In a burst, a query can wait for
+	 * earlier ones before its timeout starts, and the excess fails immediately with a
+	 * {@link QueryException}.
 	 */
 	interface QuerySpec {
 

@@ -30,6 +30,7 @@ import io.membership.cluster.QueryResult;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Membership;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.QueryException;
@@ -212,8 +213,32 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 			.filter((member) -> member.isPresent() && member.tags().entrySet().containsAll(tags.entrySet()))
 			.map(ClusterMember::name)
 			.collect(Collectors.toSet());
-		return sendObservedQuery(request.toTags(expressions),
+		return sendObservedQuery(excludeMembersWithoutTags(request.toTags(expressions), allMembers()),
 				(traced) -> requireRunningCluster().query(traced, collector, awaitedMembers));
+	}
+
+	/**
+	 * Keeps an exact filter for an empty value from selecting members without the tag.
+	 * Serf's filters cannot tell the two apart, so the query names its recipients.
+	 */
+	public static QueryRequest excludeMembersWithoutTags(QueryRequest request, List<ClusterMember> members) {
+		List<String> empty = request.tags()
+			.keySet()
+			.stream()
+			.filter((tag) -> "^$".equals(request.tags().get(tag)))
+			.toList();
+		Map<Boolean, List<String>> namesByHavingTags = members.stream()
+			.filter((member) -> member.isPresent()
+					&& (request.nodes().isEmpty() || request.nodes().contains(member.name())))
+			.collect(Collectors.partitioningBy((member) -> member.tags().keySet().containsAll(empty),
+					Collectors.mapping(ClusterMember::name, Collectors.toList())));
+		if (namesByHavingTags.getOrDefault(false, List.of()).isEmpty()) {
+			return request;
+		}
+		// No member has an empty name. Without it, no names would select everyone, and
+		// one name would make it a call.
+		return request
+			.toNodes(Stream.concat(Stream.of(""), namesByHavingTags.getOrDefault(true, List.of()).stream()).toList());
 	}
 
 	private PendingQuery sendObservedQuery(QueryRequest request, Function<QueryRequest, PendingQuery> sender) {
@@ -332,9 +357,18 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 		public <T> CompletableFuture<Map<String, T>> answersAsync(ParameterizedTypeReference<T> reference) {
 			Type type = PayloadConverter.validateAnswerType(reference);
 			Map<String, T> answers = new TreeMap<>();
-			return this.template.<T>collectAnswers(this.tags, buildRequest(), type, answers::put)
-				.result()
+			return resultOf(this.template.<T>collectAnswers(this.tags, buildRequest(), type, answers::put))
 				.thenApply((result) -> Collections.unmodifiableMap(answers));
+		}
+
+		private CompletableFuture<QueryResult> resultOf(PendingQuery query) {
+			return query.result()
+				.exceptionallyCompose((failure) -> CompletableFuture.failedFuture(
+						(Futures.unwrapCompletionException(failure) instanceof RejectedExecutionException rejection)
+								? new QueryException(
+										"The query '" + this.name + "' was not sent: " + rejection.getMessage(),
+										rejection)
+								: failure));
 		}
 
 		@Override
@@ -343,7 +377,11 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 			BlockingQueue<Optional<Map.Entry<String, T>>> answers = new LinkedBlockingQueue<>();
 			PendingQuery pending = this.template.<T>collectAnswers(this.tags, buildRequest(), type,
 					(from, value) -> answers.add(Optional.of(Map.entry(from, value))));
-			pending.result().whenComplete((result, failure) -> answers.add(Optional.empty()));
+			CompletableFuture<QueryResult> end = resultOf(pending);
+			if (end.isCompletedExceptionally()) {
+				await(end);
+			}
+			end.whenComplete((result, failure) -> answers.add(Optional.empty()));
 			return Stream.generate(() -> takeAnswer(answers))
 				.takeWhile(Optional::isPresent)
 				.map(Optional::orElseThrow)

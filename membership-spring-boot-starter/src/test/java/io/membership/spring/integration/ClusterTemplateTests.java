@@ -250,6 +250,13 @@ class ClusterTemplateTests {
 	}
 
 	@Test
+	void anAnswerWhoseEncodingExhaustsTheHeapIsAHandlerExceptionAndNotATimeout() {
+		ClusterTemplate.AskSpec call = shared.get("a").getBean(ClusterTemplate.class).ask("b", "huge").timeout(LIMIT);
+		assertThatExceptionOfType(QueryHandlerException.class).isThrownBy(() -> call.answer(ROOMS))
+			.withMessageContaining("could not be encoded");
+	}
+
+	@Test
 	void callbacksCanWaitForFurtherCalls() {
 		ClusterTemplate a = start("a");
 		List<CompletableFuture<String>> chains = askMany(a, "a", "slow", 50).stream()
@@ -566,6 +573,13 @@ class ClusterTemplateTests {
 		Iterable<Room> lazy() {
 			return () -> {
 				throw new IllegalStateException("no session");
+			};
+		}
+
+		@OnQuery("huge")
+		Iterable<Room> huge() {
+			return () -> {
+				throw new OutOfMemoryError("on purpose");
 			};
 		}
 

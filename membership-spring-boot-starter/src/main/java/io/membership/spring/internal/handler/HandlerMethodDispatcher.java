@@ -195,7 +195,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 		try {
 			sent = query.respond(this.payloadConverter.encode(result));
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | OutOfMemoryError | StackOverflowError ex) {
 			query.refuse("its answer could not be encoded");
 			if (this.unsentAnswerWarnings.tryAcquire(System.nanoTime())) {
 				// The exception is logged in full, because it names the remedy.

@@ -16,10 +16,12 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.JacksonPayloadCodec;
+import io.membership.spring.QueryException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Changes a peer's status while a query is waiting for it. {@link MemberStatusTests}
@@ -129,6 +131,27 @@ class QueryCompletionTests {
 	@Test
 	void aQueryThatSelectsNoMemberEndsImmediately() {
 		assertThat(send(Map.of("tier", "none"))).isCompletedWithValue(Map.of());
+	}
+
+	@Test
+	void anEmptyTagValueSelectsNoMemberWithoutTheTag() {
+		assertThat(send(Map.of("canary", ""))).isCompletedWithValue(Map.of());
+		this.other.setTags(Map.of("canary", ""));
+		this.cluster.advance(MOMENT);
+		assertThat(send(Map.of("canary", ""))).isCompletedWithValue(Map.of("other", "other"));
+		assertThat(this.unanswered).isEmpty();
+	}
+
+	@Test
+	void aQueryBeyondTheBacklogFailsInEveryForm() {
+		ClusterTemplate.QuerySpec query = this.template.query("name");
+		for (int i = 0; i < 512; i++) {
+			assertThat(query.answersAsync(String.class)).isNotDone();
+		}
+		assertThat(query.answersAsync(String.class)).isCompletedExceptionally();
+		assertThatExceptionOfType(QueryException.class).isThrownBy(() -> query.answers(String.class))
+			.withMessageContaining("512 queries");
+		assertThatExceptionOfType(QueryException.class).isThrownBy(() -> query.stream(String.class).toList());
 	}
 
 	@Test
