@@ -203,8 +203,6 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 
 	private <T> PendingQuery collectAnswers(Map<String, String> tags, QueryRequest request, Type type,
 			BiConsumer<String, T> answers) {
-		Map<String, String> expressions = new TreeMap<>(tags);
-		expressions.replaceAll((tag, value) -> "^" + value.replaceAll("\\p{Punct}", "\\\\$0") + "$");
 		AnswerCollector collector = new AnswerCollector(request.name(),
 				(answer) -> Optional.<T>ofNullable(decodeAnswer(answer.payload(), type))
 					.ifPresent((value) -> answers.accept(answer.from(), value)));
@@ -213,7 +211,7 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 			.filter((member) -> member.isPresent() && member.tags().entrySet().containsAll(tags.entrySet()))
 			.map(ClusterMember::name)
 			.collect(Collectors.toSet());
-		return sendObservedQuery(excludeMembersWithoutTags(request.toTags(expressions), allMembers()),
+		return sendObservedQuery(excludeMembersWithoutTags(request.toTags(TagExpressions.exactly(tags)), allMembers()),
 				(traced) -> requireRunningCluster().query(traced, collector, awaitedMembers));
 	}
 
