@@ -1,7 +1,6 @@
 package io.membership.spring.autoconfigure;
 
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -502,10 +501,10 @@ class MembershipAutoConfigurationTests {
 				List<String> address = List.of("grpc-address=10.0.0.5:9090");
 				assertThat(endpoint.cluster(null, address, null).members()).hasSize(1);
 				ClusterEndpointWebExtension web = new ClusterEndpointWebExtension(endpoint);
-				Duration timeout = Duration.ofMillis(50);
+				String timeout = "50ms";
 				assertThat(web.send("queries", "any", null, null, null, address, true, null, timeout).getStatus())
 					.isEqualTo(200);
-				List<String> guess = List.of("url=admin:1");
+				List<String> guess = List.of("url=http://admin:1@db");
 				assertThat(web.send("queries", "any", null, null, null, guess, true, null, timeout).getStatus())
 					.isEqualTo(400);
 			});

@@ -127,8 +127,8 @@ class JdbcSeedsConfigurationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "table-name=a;b, is not a table name", "expiry=60, too short", "platform=unknown, schema-unknown.sql",
-			"schema=classpath:missing.sql, missing.sql" })
+	@CsvSource({ "table-name=a;b, is not a table name", "expiry=60ms, too short",
+			"platform=unknown, schema-unknown.sql", "schema=classpath:missing.sql, missing.sql" })
 	void startupFailsWithAnInvalidProperty(String property, String message) {
 		assertRefused(this.members.create(this.database, "membership.seeds.jdbc." + property), message);
 	}

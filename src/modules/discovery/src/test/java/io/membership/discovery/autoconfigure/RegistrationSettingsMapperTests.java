@@ -8,11 +8,11 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
 import io.membership.discovery.internal.registration.RegistrationSettings;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.spring.internal.context.PropertyBindHandler;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -133,8 +133,8 @@ class RegistrationSettingsMapperTests {
 
 	private RegistrationSettings map() {
 		ConfigurationPropertySources.attach(this.environment);
-		MembershipServicesProperties properties = Binder.get(this.environment)
-			.bindOrCreate("membership.services", MembershipServicesProperties.class);
+		MembershipServicesProperties properties = PropertyBindHandler.bind(this.environment, "membership.services",
+				MembershipServicesProperties.class);
 		return RegistrationSettingsMapper.map(properties.registration(), this.environment, this.cluster);
 	}
 
