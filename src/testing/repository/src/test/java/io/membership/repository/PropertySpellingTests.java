@@ -21,6 +21,7 @@ import io.membership.catalog.LocalServices;
 import io.membership.cluster.Cluster;
 import io.membership.repository.ConfigurationMetadata.Property;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
  * Takes every boolean, duration, list and map property of all modules through the ways in
  * which people write values.
  */
+@Tag("ci")
 class PropertySpellingTests {
 
 	private static final List<UnaryOperator<String>> PADDINGS = List.of((text) -> text, (text) -> text + " ",
