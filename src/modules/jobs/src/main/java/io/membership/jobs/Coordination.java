@@ -51,7 +51,7 @@ public final class Coordination {
 				new MailboxMetrics(), InternalMembership.of(membership).runningListeners(),
 				(work) -> InternalMembership.of(membership).runtime().blockingExecutor().execute(work),
 				() -> InternalMembership.of(membership).runtime().nanoTime());
-		this.owners = new Owners(membership, this.quorum, this::candidates, this.subscribers, Map.of());
+		this.owners = new Owners(membership, this.quorum, this::candidates, this.subscribers, Map.of(), Map.of());
 	}
 
 	/**

@@ -27,7 +27,7 @@ class CoordinatorExampleTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class, Drain.class)
-		.withProperties("spring.config.name=none", "membership.tags.app=orders", "membership.quorum.size=2");
+		.withProperties("spring.config.name=none", "spring.application.name=orders", "membership.quorum.size=2");
 
 	@Test
 	void aDrainingCoordinatorGivesUpItsRoleToTheNextInstance(@TempDir Path classes) throws Exception {

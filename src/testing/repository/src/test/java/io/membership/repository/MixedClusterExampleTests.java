@@ -61,8 +61,8 @@ class MixedClusterExampleTests {
 		TestApplications instances = applications
 			.withSources(loader.loadClass("Coordinator"), loader.loadClass("Chat"),
 					loader.loadClass("BlockedAddresses"))
-			.withProperties("membership.tags.app=orders", "membership.tags.tier=chat", "membership.quorum.size=4",
-					"membership.queries.timeout-multiplier=300");
+			.withProperties("spring.application.name=orders", "membership.tags.app=orders", "membership.tags.tier=chat",
+					"membership.quorum.size=4", "membership.queries.timeout-multiplier=300");
 		instances.start("old");
 		call("old", "blockedAddresses", "block", "192.0.2.1");
 		instances.start("new");

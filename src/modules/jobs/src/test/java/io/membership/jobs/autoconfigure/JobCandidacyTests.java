@@ -1,12 +1,15 @@
 package io.membership.jobs.autoconfigure;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 import io.membership.ClusterMember;
+import io.membership.cluster.Cluster;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.Job;
 import io.membership.jobs.OnOwner;
+import io.membership.jobs.Owners;
 import io.membership.jobs.autoconfigure.OnOwnerTests.Application;
 import io.membership.jobs.autoconfigure.OnOwnerTests.Work;
 import io.membership.jobs.internal.JobsRuntime;
@@ -53,6 +56,21 @@ class JobCandidacyTests {
 	void aConfiguredScopeReplacesTheApplicationName() {
 		assertThat(job(start("one", "spring.application.name=orders", "membership.jobs.scope=shop")).key())
 			.isEqualTo("shop/cleanup");
+	}
+
+	@Test
+	void ownersAreInstancesOfTheSameApplicationUnlessTagsSelectOthers() {
+		ConfigurableApplicationContext orders = start("one", "spring.application.name=orders",
+				"membership.tags.role=any");
+		ConfigurableApplicationContext billing = start("two", "spring.application.name=billing",
+				"membership.tags.role=any");
+		Owners owners = billing.getBean(Owners.class);
+		await("both members").until(() -> owners.withTags(Map.of("role", "any")).owners("key", 2).size() == 2);
+		assertThat(owners.owners("key", 2)).extracting(ClusterMember::name).containsExactly("two");
+		assertThat(owners.oldest()).map(ClusterMember::name).hasValue("two");
+
+		orders.getBean(Cluster.class).replaceTags(Map.of()).join();
+		await("the scope's tag").until(() -> orders.getBean(Owners.class).isOwner("key"));
 	}
 
 	@Test

@@ -62,7 +62,7 @@ class KotlinTests {
 		try (Applications applications = new Applications()) {
 			ApplicationProcess application = applications.launch("kotlin", classPath("kotlin-compiler"), MAIN,
 					Map.of("spring.task.scheduling.pool.size", 3, "membership.quorum.size", 2,
-							"membership.quorum.grace", "2s"));
+							"membership.quorum.grace", "2s", "membership.jobs.scope", ""));
 			application.awaitReady();
 			eventually(() -> assertThat(application.process().log()).contains("waits until the owner of job 'late'"));
 			application.http().get("acquire");

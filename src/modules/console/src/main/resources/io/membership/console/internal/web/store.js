@@ -130,8 +130,8 @@ async function refresh(withMembers) {
     store.cluster = summary;
     store.problem = null;
     if (withMembers) {
-      // The library's own tag would come first in every row, and means nothing to an operator.
-      members.forEach(({tags}) => delete tags?._cache);
+      // The library's own tags would come first in every row, and mean nothing to an operator.
+      members.forEach(({tags}) => ['_cache', '_jobs'].forEach((name) => delete tags?.[name]));
       byName = new Map(members.sort(byNaturalName).map((member) => [member.name, {...member, isSelf: member.name === summary.self.name}]));
       newest = members.reduce((latest, {since}) => Math.max(latest, Date.parse(since)), 0);
       meanwhile.forEach(apply);

@@ -10,9 +10,9 @@ import org.springframework.core.env.Environment;
 /**
  * Settings of scheduled jobs.
  *
- * @param scope Scope of job keys. Only members with the same scope share a job. Defaults
- * to spring.application.name. Set the same value in applications that share jobs, or an
- * empty value for cluster-wide keys.
+ * @param scope Scope of job keys and of the Owners bean. Only members with the same scope
+ * share a job. Defaults to spring.application.name. Set the same value in applications
+ * that share jobs, or an empty value for cluster-wide keys.
  */
 @ConfigurationProperties("membership.jobs")
 public record JobsProperties(@Nullable String scope) {

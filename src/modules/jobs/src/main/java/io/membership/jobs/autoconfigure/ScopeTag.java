@@ -1,0 +1,55 @@
+package io.membership.jobs.autoconfigure;
+
+import java.util.Map;
+
+import io.membership.cluster.Cluster;
+import io.membership.jobs.Owners;
+import io.membership.jobs.internal.JobsRuntime;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Announces the scope in a tag, so that {@link Owners} assigns no keys to other
+ * applications, which would never do the work.
+ */
+final class ScopeTag {
+
+	/** Holds a hash of the scope, which takes little of the limited room for tags. */
+	private static final String NAME = "_jobs";
+
+	private static final Logger logger = LoggerFactory.getLogger(ScopeTag.class);
+
+	private final Map<String, String> tags;
+
+	ScopeTag(String scope, JobsRuntime runtime) {
+		Cluster cluster = runtime.node().cluster().orElse(null);
+		if (cluster == null || scope.isEmpty()) {
+			this.tags = Map.of();
+			return;
+		}
+		this.tags = Map.of(NAME, Integer.toHexString(scope.hashCode()));
+		runtime.node().memberlist().whenStarting(() -> announce(cluster));
+		// Replacing all tags removes this one, and causes an event.
+		runtime.coordination().subscribePaused((event) -> {
+			if (cluster.member(cluster.name()).filter((self) -> !self.tags().containsKey(NAME)).isPresent()) {
+				announce(cluster);
+			}
+		}).resume();
+	}
+
+	/** Returns the tags of the members with this scope; empty if there is no scope. */
+	Map<String, String> tags() {
+		return this.tags;
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored") // The failure is logged.
+	private void announce(Cluster cluster) {
+		cluster.updateTags(this.tags).whenComplete((done, failure) -> {
+			if (failure != null && cluster.isActive()) {
+				logger.warn("Could not set the tag {}, so Owners selects this member only by other tags", NAME,
+						failure);
+			}
+		});
+	}
+
+}
