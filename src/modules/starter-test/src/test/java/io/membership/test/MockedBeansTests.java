@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.membership.agent.internal.AgentLog;
+import io.membership.bus.cache.ClusterCaches;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
@@ -58,7 +59,7 @@ class MockedBeansTests {
 			ClusterConfig.class, TransportFactory.class, PayloadCodec.class, PayloadConverter.class,
 			ServiceDiscovery.class, ServiceCatalog.class, LocalServices.class, CatalogConfig.class, AgentLog.class,
 			ClusterEndpoint.class, ClusterHealthIndicator.class, ClusterInfoContributor.class, ServiceRegistry.class,
-			Registration.class, DiscoveryClient.class, Quorum.class, Owners.class })
+			Registration.class, DiscoveryClient.class, Quorum.class, Owners.class, ClusterCaches.class })
 	class AllAtOnce {
 
 		@Autowired

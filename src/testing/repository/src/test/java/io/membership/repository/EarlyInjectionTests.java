@@ -41,7 +41,7 @@ class EarlyInjectionTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("spring.config.name=none",
+		.withProperties("spring.config.name=none", "membership.remote-events.caches=prices",
 				"spring.autoconfigure.exclude=org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration");
 
 	@Test

@@ -2,6 +2,7 @@ package io.membership.bus.autoconfigure;
 
 import java.util.Objects;
 
+import io.membership.bus.cache.ClusterCaches;
 import io.membership.bus.internal.AfterCommit;
 import io.membership.bus.internal.RemoteEventTypes;
 import io.membership.bus.internal.RemoteEvents;
@@ -23,6 +24,7 @@ import io.membership.spring.internal.observation.MessageObserver;
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.micrometer.core.instrument.MeterRegistry;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -72,12 +74,17 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	}
 
 	@Bean
-	DefaultClusterCaches membershipClusterCaches(RemoteEventsProperties properties, Environment environment,
+	DefaultClusterCaches membershipListedCaches(RemoteEventsProperties properties, Environment environment,
 			ObjectProvider<RemoteEvents> events) {
 		String scope = Objects.requireNonNullElse(properties.cacheScope(),
 				environment.getProperty("spring.application.name", "application"));
 		return new DefaultClusterCaches(scope, properties.caches(), (event) -> events.getObject().sendEviction(event),
 				AfterCommit::updateCacheAtTheEnd);
+	}
+
+	@Bean
+	ClusterCaches membershipClusterCaches(DefaultClusterCaches caches) {
+		return new InjectableClusterCaches(caches);
 	}
 
 	@Bean
@@ -88,6 +95,22 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	@Bean
 	static CacheManagerPostProcessor membershipCacheManagerPostProcessor(ObjectProvider<DefaultClusterCaches> caches) {
 		return new CacheManagerPostProcessor(caches::getObject);
+	}
+
+	/** A separate bean, so that a test can mock it while the member keeps running. */
+	private record InjectableClusterCaches(
+			DefaultClusterCaches caches) implements ClusterCaches, AopInfrastructureBean {
+
+		@Override
+		public void evict(String cache, Object key) {
+			this.caches.evict(cache, key);
+		}
+
+		@Override
+		public void clear(String cache) {
+			this.caches.clear(cache);
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

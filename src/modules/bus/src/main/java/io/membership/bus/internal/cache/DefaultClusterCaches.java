@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import io.membership.ConfigException;
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
-import io.membership.bus.cache.ClusterCaches;
 import io.membership.internal.SafeText;
 import io.membership.spring.internal.handler.HandlerMethods;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +28,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
@@ -45,8 +45,7 @@ import org.springframework.util.ReflectionUtils;
  * to the {@linkplain ListedCache listed caches}.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
-public final class DefaultClusterCaches
-		implements ClusterCaches, ApplicationListener<ApplicationEvent>, AopInfrastructureBean {
+public final class DefaultClusterCaches implements ApplicationListener<ApplicationEvent>, AopInfrastructureBean {
 
 	private static final Logger logger = LoggerFactory.getLogger(DefaultClusterCaches.class);
 
@@ -89,13 +88,15 @@ public final class DefaultClusterCaches
 	/**
 	 * Fails if a caching annotation uses a listed cache through a default cache manager
 	 * that is not a bean. Such a manager is not proxied, so its evictions would stay
-	 * local. Also fails if caches are listed and there is no manager bean at all.
+	 * local. Also fails if there is no manager bean at all, unless caching is disabled,
+	 * as it often is in tests.
 	 */
 	public void requireManagerBeans(ListableBeanFactory beans) {
-		if (!this.listedCaches.isEmpty() && beans.getBeanNamesForType(CacheManager.class).length == 0) {
+		if (!this.listedCaches.isEmpty() && beans.getBeanNamesForType(CacheAspectSupport.class).length > 0
+				&& beans.getBeanNamesForType(CacheManager.class).length == 0) {
 			throw new ConfigException("remote-events.caches",
 					"it lists " + cacheNames() + ", but this context has no CacheManager bean.",
-					"Add @EnableCaching, declare your cache manager with @Bean, or remove the property.");
+					"Declare your cache manager with @Bean.");
 		}
 		for (CacheInterceptor advice : beans.getBeansOfType(CacheInterceptor.class).values()) {
 			CacheOperationSource source = Objects.requireNonNull(advice.getCacheOperationSource());
@@ -118,12 +119,10 @@ public final class DefaultClusterCaches
 		}
 	}
 
-	@Override
 	public void evict(String cache, Object key) {
 		evictEverywhere(cache, key);
 	}
 
-	@Override
 	public void clear(String cache) {
 		evictEverywhere(cache, null);
 	}

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import io.membership.bus.ReceivedRemoteEvent;
+import io.membership.bus.autoconfigure.MembershipRemoteEventsAutoConfiguration;
 import io.membership.bus.cache.ClusterCaches;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.OptionalDependencyUser;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Tag;
@@ -16,6 +18,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -88,6 +91,17 @@ class ListedCacheAutoConfigurationTests {
 	void aListedCacheIsRefusedIfTheTagsLeaveNoRoomForItsScope() {
 		this.runner.withPropertyValues("membership.tags.a=" + "x".repeat(500))
 			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContainingAll("tags", "_cache"));
+	}
+
+	@Test
+	@Tag("ci")
+	void aCacheCanStayListedWhileCachingIsDisabled() {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class,
+					MembershipRemoteEventsAutoConfiguration.class))
+			.withPropertyValues("membership.bind-address=127.0.0.1", "membership.bind-port=0",
+					"membership.remote-events.caches=prices")
+			.run((context) -> assertThat(context).hasSingleBean(ClusterCaches.class));
 	}
 
 	@Test
