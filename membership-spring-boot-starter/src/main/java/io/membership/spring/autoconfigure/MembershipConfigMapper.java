@@ -15,7 +15,6 @@ import io.membership.gossip.SuspicionConfig;
 import io.membership.gossip.TransportConfig;
 import io.membership.spring.internal.context.AddressProperty;
 import io.membership.spring.internal.context.EncryptionKeys;
-import io.membership.spring.internal.context.PropertyValues;
 import io.membership.spring.internal.properties.EncryptionProperties;
 import io.membership.spring.internal.properties.GossipProperties;
 import io.membership.spring.internal.properties.MembersProperties;
@@ -41,7 +40,7 @@ record MembershipConfigMapper(MembershipProperties properties) {
 			case WAN -> MemberlistConfig.wan(nodeName);
 			case LOCAL -> MemberlistConfig.local(nodeName);
 		};
-		return preset.withLabel(valueOrDefault(from.clusterName(), "").strip())
+		return preset.withLabel(valueOrDefault(from.clusterName(), ""))
 			.withMetadata(valueOrDefault(from.metadata(), "").getBytes(StandardCharsets.UTF_8))
 			.withEventQueueCapacity(from.events().queueCapacity())
 			.withNetwork(this::mapNetwork)
@@ -86,7 +85,7 @@ record MembershipConfigMapper(MembershipProperties properties) {
 
 	private SeedsConfig mapSeeds(SeedsConfig preset) {
 		SeedsProperties.Retry from = this.properties.seeds().retry();
-		return preset.withAddresses(PropertyValues.stripAndDropBlanks(this.properties.join()))
+		return preset.withAddresses(this.properties.join())
 			.withRetry((retry) -> retry.withEnabled(from.enabled())
 				.withInitialDelay(from.initialDelay())
 				.withMaxDelay(from.maxDelay())
@@ -135,8 +134,7 @@ record MembershipConfigMapper(MembershipProperties properties) {
 		TransportProperties from = this.properties.transport();
 		return preset.withTcpTimeout(valueOrDefault(from.tcpTimeout(), preset.tcpTimeout()))
 			.withCompression(from.compression())
-			.withCidrsAllowed(
-					PropertyValues.stripAndDropBlanks(from.cidrsAllowed()).stream().map(CidrBlock::parse).toList())
+			.withCidrsAllowed(from.cidrsAllowed().stream().map(CidrBlock::parse).toList())
 			.withSkipInboundLabelCheck(from.skipInboundLabelCheck())
 			.withMaxInboundStreams(from.maxInboundStreams())
 			.withMaxInboundStreamsPerAddress(from.maxInboundStreamsPerAddress())

@@ -15,6 +15,7 @@ import java.util.Set;
 import io.membership.ConfigException;
 import io.membership.gossip.CidrBlock;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.spring.internal.context.PropertyBindHandler;
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.testing.JavaCommand;
 import io.membership.testing.ProgramResult;
@@ -25,8 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -219,7 +218,7 @@ class MembershipPropertiesTests {
 
 	private static MembershipProperties bind(StandardEnvironment environment) {
 		ConfigurationPropertySources.attach(environment);
-		return Binder.get(environment).bindOrCreate("membership", Bindable.of(MembershipProperties.class));
+		return PropertyBindHandler.bind(environment, "membership", MembershipProperties.class);
 	}
 
 	static final class BindToHostName {

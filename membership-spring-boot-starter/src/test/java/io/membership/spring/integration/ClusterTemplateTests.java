@@ -428,10 +428,13 @@ class ClusterTemplateTests {
 
 	@Test
 	void withMemberlistsProtocolItListsMembersAndExplainsWhyItSendsNothing() {
-		ClusterTemplate a = start("a", "membership.protocol=memberlist");
-		assertThat(a.members()).containsExactly(a.self());
-		assertThatIllegalStateException().isThrownBy(() -> a.publish("deploy", null))
-			.withMessageContaining("membership.protocol=memberlist");
+		TestApplications withoutHandlers = TestApplications.of(MembershipAutoConfiguration.class);
+		try (var context = withoutHandlers.start("a", "membership.protocol=memberlist")) {
+			ClusterTemplate a = context.getBean(ClusterTemplate.class);
+			assertThat(a.members()).containsExactly(a.self());
+			assertThatIllegalStateException().isThrownBy(() -> a.publish("deploy", null))
+				.withMessageContaining("membership.protocol=memberlist");
+		}
 	}
 
 	@Test

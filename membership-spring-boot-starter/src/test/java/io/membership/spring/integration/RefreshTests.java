@@ -147,7 +147,9 @@ class RefreshTests {
 	@Test
 	void aRefreshWithUnchangedKeysDoesNotUndoARotation() throws IOException {
 		Cluster one = start("one", "membership.encryption.keys=" + OLD);
-		assertThat(one.keys().rotate(NEW).join().complete()).isTrue();
+		one.keys().install(NEW).join();
+		one.keys().use(NEW).join();
+		one.keys().remove(OLD).join();
 		refresh("one", "membership.encryption.keys=" + OLD, "membership.tags.role=web");
 		assertThat(keys(one)).containsExactly(NEW);
 	}

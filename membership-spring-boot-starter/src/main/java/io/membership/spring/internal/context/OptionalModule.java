@@ -26,7 +26,7 @@ record OptionalModule(String artifactId, List<String> propertyPrefixes, List<Str
 			new OptionalModule("membership-console", List.of(), List.of("clusterconsole")),
 			new OptionalModule("membership-discovery", List.of("services", "seeds.discovery-client"),
 					List.of("clusterservices")),
-			new OptionalModule("membership-jobs", List.of("quorum"), List.of()));
+			new OptionalModule("membership-jobs", List.of("jobs", "quorum"), List.of()));
 
 	boolean isPresent(ClassLoader classes) {
 		return classes.getResource("META-INF/membership/" + this.artifactId) != null;

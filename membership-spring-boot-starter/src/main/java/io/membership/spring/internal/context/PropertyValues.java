@@ -1,7 +1,6 @@
 package io.membership.spring.internal.context;
 
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -13,7 +12,6 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.core.env.Environment;
-import org.springframework.util.StringUtils;
 
 /** Validates property values for the starter and its modules. */
 public final class PropertyValues {
@@ -83,10 +81,6 @@ public final class PropertyValues {
 		catch (IllegalArgumentException ex) {
 			throw new ConfigException(setting, String.valueOf(ex.getMessage()) + ".", action);
 		}
-	}
-
-	public static List<String> stripAndDropBlanks(List<String> texts) {
-		return texts.stream().filter(StringUtils::hasText).map(String::strip).toList();
 	}
 
 }

@@ -17,6 +17,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.spring.OnQuery;
 import io.membership.spring.actuate.ClusterEndpointContributor;
+import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.testing.Eventually;
 import io.membership.testing.JsonApi;
 import org.junit.jupiter.api.BeforeEach;
@@ -279,6 +280,11 @@ class ClusterOperationsWebTests {
 		String info = get("actuator/info").body();
 		assertThat(JsonPath.<String>read(info, "$.cluster.protocol")).isEqualTo("serf");
 		assertThat(JsonPath.<Integer>read(info, "$.cluster.serfProtocolVersion")).isEqualTo(5);
+	}
+
+	@Test
+	void thePropertiesShowNoSecret(@Autowired MembershipProperties properties) {
+		assertThat(properties.toString()).doesNotContain(KEY, SECRET);
 	}
 
 	@Test

@@ -45,7 +45,7 @@ class FailureAnalysisTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"', value = {
-			"probe.interval=2|is not shorter than probe.interval|A number without a unit is in milliseconds",
+			"probe.interval=200|is not shorter than probe.interval|A number without a unit is in milliseconds",
 			"bind-address[0]=127.0.0.1|The property membership.bind-address is invalid: it cannot be written as membership.bind-address[0]|Set a single value",
 			"tags=role=web|The property membership.tags is invalid: it cannot be written as membership.tags|membership.tags.<key>=<value>",
 			"probe.timeout=2s|The property membership.probe.timeout is invalid|Shorten",
@@ -193,7 +193,7 @@ class FailureAnalysisTests {
 
 	@Test
 	void anAddressOfAnotherMachineIsReportedWithItsProperty(CapturedOutput output) {
-		assertThatThrownBy(() -> run("--membership.bind-address=192.0.2.1"));
+		assertThatThrownBy(() -> run("--membership.bind-address=192.0.2.1", "--membership.encryption.required=false"));
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains("192.0.2.1")
 			.contains("Set membership.bind-address to an address of this machine");

@@ -148,7 +148,8 @@ class AmongAgentsTests {
 		List<String> command = JavaCommand.ofApplication();
 		command.addAll(List.of(PriceApplication.class.getName(), "--spring.main.web-application-type=none",
 				"--spring.application.name=shop", "--spring.task.scheduling.pool.size=2",
-				"--membership.node-name=" + name, "--membership.bind-address=" + address, "--membership.join=" + SEED,
+				"--membership.node-name=" + name, "--membership.encryption.required=false",
+				"--membership.bind-address=" + address, "--membership.join=" + SEED,
 				"--membership.services.enabled=false", "--membership.remote-events.caches=prices",
 				"--test.database=" + this.folder.resolve("price")));
 		Application application = new Application(name, host, host.start(this.folder.resolve(name + ".log"), command));

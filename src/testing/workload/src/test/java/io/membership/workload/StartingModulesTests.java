@@ -49,7 +49,7 @@ class StartingModulesTests {
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
 		.withProperties("membership.remote-events.caches=prices", "spring.application.name=shop",
-				"membership.suspicion.multiplier=100", "membership.wait-for-join=2m");
+				"membership.suspicion.multiplier=100", "membership.wait-for-join=2m", "membership.jobs.scope=");
 
 	private Application peer;
 

@@ -153,8 +153,8 @@ class WorkloadTests {
 	private ApplicationProcess launch(String name, String version) {
 		Map<String, Object> properties = new HashMap<>(Map.of("spring.application.name", "shop",
 				"spring.profiles.active", version, "spring.task.scheduling.pool.size", 8, "membership.node-name", name,
-				"membership.remote-events.enabled", true, "membership.remote-events.caches", "stock", "shop.database",
-				this.database, "shop.peers", this.running.size(), "spring.main.web-application-type", "none"));
+				"membership.remote-events.caches", "stock", "shop.database", this.database, "shop.peers",
+				this.running.size(), "spring.main.web-application-type", "none"));
 		if (!this.running.isEmpty()) {
 			properties.put("membership.join", this.running.get(0).address());
 		}

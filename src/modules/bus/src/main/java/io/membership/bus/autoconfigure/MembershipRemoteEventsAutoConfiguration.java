@@ -17,6 +17,7 @@ import io.membership.bus.internal.properties.RemoteEventsProperties;
 import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.PayloadConverter;
+import io.membership.spring.internal.context.ApplicationScope;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.context.ConditionalOnSwitch;
 import io.membership.spring.internal.metrics.ClusterNameTag;
@@ -76,8 +77,7 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	@Bean
 	DefaultClusterCaches membershipListedCaches(RemoteEventsProperties properties, Environment environment,
 			ObjectProvider<RemoteEvents> events) {
-		String scope = Objects.requireNonNullElse(properties.cacheScope(),
-				environment.getProperty("spring.application.name", "application"));
+		String scope = ApplicationScope.resolve(properties.cacheScope(), environment, "application");
 		return new DefaultClusterCaches(scope, properties.caches(), (event) -> events.getObject().sendEviction(event),
 				AfterCommit::updateCacheAtTheEnd);
 	}

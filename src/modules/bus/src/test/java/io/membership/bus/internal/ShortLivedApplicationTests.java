@@ -97,8 +97,10 @@ class ShortLivedApplicationTests {
 		public static void main(String[] args) throws InterruptedException {
 			CompletableFuture<List<String>> seeds = new CompletableFuture<>();
 			SeedProvider provider = () -> seeds.getNow(List.of());
-			try (ConfigurableApplicationContext context = application("job").initializers(
-					(initial) -> ((GenericApplicationContext) initial).registerBean(SeedProvider.class, () -> provider))
+			try (ConfigurableApplicationContext context = application("job")
+				.properties("membership.encryption.required=false")
+				.initializers((initial) -> ((GenericApplicationContext) initial).registerBean(SeedProvider.class,
+						() -> provider))
 				.run()) {
 				context.publishEvent(new Done(1));
 				seeds.completeOnTimeout(List.of(args[0]), 2, TimeUnit.SECONDS);

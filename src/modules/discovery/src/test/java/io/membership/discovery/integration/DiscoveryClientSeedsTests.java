@@ -37,8 +37,8 @@ class DiscoveryClientSeedsTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(MembershipAutoConfiguration.class,
 				MembershipDiscoverySeedsAutoConfiguration.class))
-		.withPropertyValues("spring.application.name=orders", "membership.bind-address=127.0.0.1",
-				"membership.bind-port=0", "membership.leave.on-shutdown=false");
+		.withPropertyValues("spring.application.name=orders", "membership.encryption.required=false",
+				"membership.bind-address=127.0.0.1", "membership.bind-port=0", "membership.leave.on-shutdown=false");
 
 	@Test
 	void aMemberPublishesItsAddressAndAnotherJoinsIt() {
