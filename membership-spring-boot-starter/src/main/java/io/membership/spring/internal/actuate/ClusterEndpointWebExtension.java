@@ -16,6 +16,7 @@ import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.gossip.JoinResult;
+import io.membership.spring.internal.DefaultClusterTemplate;
 import io.membership.spring.internal.TagExpressions;
 import org.jspecify.annotations.Nullable;
 
@@ -194,7 +195,9 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 			throw new BadRequestException(
 					"The timeout must be positive and at most " + MAX_QUERY_TIMEOUT.toSeconds() + "s.", List.of());
 		}
-		PendingQuery query = requireSerfCluster().query(request.withTimeout(timeout), new QueryListener() {
+		QueryRequest exact = DefaultClusterTemplate.excludeMembersWithoutTags(request,
+				requireSerfCluster().allMembers());
+		PendingQuery query = requireSerfCluster().query(exact.withTimeout(timeout), new QueryListener() {
 		});
 		QueryResult result = EndpointFutures.await(query.result(), MAX_QUERY_TIMEOUT.multipliedBy(2),
 				"The query could not be sent");
