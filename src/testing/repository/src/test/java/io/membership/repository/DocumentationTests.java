@@ -142,7 +142,8 @@ class DocumentationTests {
 			.filter((property) -> property.isOurs() && property.defaultValue() == null)
 			// their absence has a meaning that no value has
 			.filter((property) -> !List
-				.of("membership.wait-for-join", "membership.transport.packets", "membership.gossip.bandwidth")
+				.of("membership.encryption.required", "membership.wait-for-join", "membership.transport.packets",
+						"membership.gossip.bandwidth")
 				.contains(property.name()))
 			.filter((property) -> !property.type().equals("java.lang.String")
 					&& !property.type().equals("java.nio.file.Path") && !property.type().startsWith("java.util."))
