@@ -26,6 +26,13 @@ public interface SeedsConfig {
 	/** Discovers additional addresses on every attempt; {@code null} for none. */
 	@Nullable SeedProvider provider();
 
+	/**
+	 * How long a starting member searches for an established one before it concludes that
+	 * it is the {@linkplain ArrivalState#FIRST first}; 10 seconds by default. A member on
+	 * the loopback interface does not wait if its seeds' ports are closed.
+	 */
+	Duration grace();
+
 	/** Attempts to reach seeds and lost members. */
 	Retry retry();
 
@@ -42,6 +49,9 @@ public interface SeedsConfig {
 
 	/** Returns a copy with another {@link #provider()}. */
 	SeedsConfig withProvider(@Nullable SeedProvider value);
+
+	/** Returns a copy with another {@link #grace()}. */
+	SeedsConfig withGrace(Duration value);
 
 	/** Returns a copy with the {@link #retry()} changed. */
 	default SeedsConfig withRetry(UnaryOperator<Retry> change) {

@@ -21,6 +21,7 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.config.DefaultGossipHooks;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.sync.Arrival;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.wire.Message;
@@ -87,7 +88,7 @@ class JoinDelegateTests {
 				.write(MessageCodec.encodeStream(new Message.PushPull(false, List.of(), new byte[1])));
 			awaitLatch(merging, "the merge");
 		}
-		CompletableFuture<?> startup = restarted.whenPendingJoinsHandled();
+		CompletableFuture<?> startup = restarted.onArrival(Arrival::whenAttempted);
 		letTimersRun(restarted, Duration.ofMillis(100));
 		assertThat(startup).isNotDone();
 		this.release.countDown();
@@ -231,7 +232,7 @@ class JoinDelegateTests {
 		joiner.runtime().execute(() -> List.of(seed, List.<String>of()).forEach(joiner::join));
 		awaitLatch(asked, "the delegate");
 		eventually(() -> assertThat(joiner.metrics().count(Counter.PUSH_PULLS)).isPositive());
-		CompletableFuture<?> startup = joiner.whenPendingJoinsHandled();
+		CompletableFuture<?> startup = joiner.onArrival(Arrival::whenAttempted);
 		letTimersRun(joiner, Duration.ofMillis(100));
 		assertThat(startup).isNotDone();
 		this.release.countDown();
@@ -316,7 +317,7 @@ class JoinDelegateTests {
 		awaitLatch(outsiderAsked, "the delegate");
 		CompletableFuture<JoinResult> join = join(joiner, real("seed", storing("old")));
 		awaitLatch(merging, "the merge");
-		CompletableFuture<?> startup = InternalMemberlist.of(joiner).whenPendingJoinsHandled();
+		CompletableFuture<?> startup = InternalMemberlist.of(joiner).onArrival(Arrival::whenAttempted);
 		join(real("later", storing("later")), joiner);
 		eventually(() -> assertThat(joiner.gossipMember("later")).isPresent());
 		assertThat(join).isNotDone();

@@ -2,9 +2,11 @@ package io.membership.gossip.internal;
 
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.membership.Subscription;
+import io.membership.gossip.ArrivalState;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
@@ -12,6 +14,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.gossip.internal.node.ProtocolExtension;
+import io.membership.gossip.internal.sync.Arrival;
 import io.membership.internal.runtime.TransportFactory;
 
 /** The operations of a {@link Memberlist} that only this library uses. */
@@ -26,12 +29,16 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 		return DefaultMemberlist.create(config, delegates, transports);
 	}
 
+	/** Returns whether the member has found its cluster in its latest run. */
+	ArrivalState arrivalState();
+
 	/**
-	 * Returns whether the first attempt to join is still in progress.
-	 * @return {@code true} from the start until the seeds and the members of a snapshot
-	 * have been tried once
+	 * Waits for a step of the current run's arrival.
+	 * @param step selects a future, such as {@link Arrival#whenDecided}
+	 * @return completes in the same way, off the event loop; fails if the member stops
+	 * first
 	 */
-	boolean isJoining();
+	CompletableFuture<?> onArrival(Function<Arrival, CompletableFuture<?>> step);
 
 	/**
 	 * Returns whether this member is adding the initial members of a large cluster.
@@ -47,12 +54,6 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 
 	/** Returns whether the caller is a delegate, which must not wait for itself. */
 	boolean isDelegateThread();
-
-	/**
-	 * Completes when the delegates have handled the joins that are pending now, or with a
-	 * warning after a minute. Fails if the member stops first.
-	 */
-	CompletableFuture<?> whenPendingJoinsHandled();
 
 	/** Returns whether a started member is still recovering from a pause. */
 	boolean isStalled();

@@ -280,8 +280,15 @@ public sealed interface Message {
 	 * @param join whether the initiator is joining
 	 * @param nodes the sender's state of every node
 	 * @param userState opaque state of the application; empty if there is none
+	 * @param searching whether this must not be taken for the cluster's state, because
+	 * the sender has not found its cluster yet. Go members never send it
 	 */
-	record PushPull(boolean join, List<NodeState> nodes, byte[] userState) implements Message {
+	record PushPull(boolean join, List<NodeState> nodes, byte[] userState, boolean searching) implements Message {
+
+		/** Creates the state of an established member. */
+		public PushPull(boolean join, List<NodeState> nodes, byte[] userState) {
+			this(join, nodes, userState, false);
+		}
 
 		@Override
 		public MessageType type() {

@@ -152,7 +152,7 @@ public final class MessageCodec {
 			nodes.add(MessageSchemas.readNodeState(in));
 		}
 		return new Message.PushPull(header.join(), Collections.unmodifiableList(nodes),
-				in.raw(header.userStateLength()));
+				in.raw(header.userStateLength()), header.searching());
 	}
 
 	private static void writePushPull(MsgpackWriter out, Message.PushPull message) {

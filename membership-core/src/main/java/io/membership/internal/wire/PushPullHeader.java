@@ -3,6 +3,7 @@ package io.membership.internal.wire;
 import io.membership.internal.wire.msgpack.MsgpackReader;
 import io.membership.internal.wire.msgpack.MsgpackWriter;
 import io.membership.internal.wire.msgpack.StructReader;
+import io.membership.internal.wire.msgpack.StructWriter;
 
 /**
  * The header of a push/pull, which precedes the nodes and the user state.
@@ -10,8 +11,9 @@ import io.membership.internal.wire.msgpack.StructReader;
  * @param nodes the declared number of nodes
  * @param userStateLength the declared length of the user state
  * @param join whether the initiator is joining
+ * @param searching whether the sender has not found its cluster yet
  */
-record PushPullHeader(int nodes, int userStateLength, boolean join) {
+record PushPullHeader(int nodes, int userStateLength, boolean join, boolean searching) {
 
 	/** Reads a header and checks it against the limits. */
 	static PushPullHeader read(MsgpackReader in) throws WireException {
@@ -20,16 +22,19 @@ record PushPullHeader(int nodes, int userStateLength, boolean join) {
 				MessageLimits.checkInbound("number of nodes", fields.i64("Nodes"), MessageLimits.MAX_NODES),
 				MessageLimits.checkInbound("user state length", fields.i64("UserStateLen"),
 						MessageLimits.MAX_USER_BYTES),
-				fields.bool("Join"));
+				fields.bool("Join"), fields.bool("Searching"));
 	}
 
 	static void write(MsgpackWriter out, Message.PushPull message) {
-		out.struct()
+		StructWriter fields = out.struct()
 			.bool("Join", message.join())
 			.i64("Nodes",
 					MessageLimits.checkOutbound("Number of nodes", message.nodes().size(), MessageLimits.MAX_NODES))
 			.i64("UserStateLen", MessageLimits.checkOutbound("User state", message.userState().length,
 					MessageLimits.MAX_USER_BYTES));
+		if (message.searching()) {
+			fields.bool("Searching", true);
+		}
 	}
 
 }

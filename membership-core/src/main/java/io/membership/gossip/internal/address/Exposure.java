@@ -56,6 +56,16 @@ public final class Exposure {
 	}
 
 	/**
+	 * Returns whether the cluster is on this machine alone. Otherwise, members on other
+	 * hosts may have this one as their seed, even if it has no seeds itself.
+	 */
+	public static boolean isOnOneMachine(MemberlistConfig config) {
+		List<String> seeds = config.seeds().addresses();
+		return bindAddress(config).isLoopbackAddress() || (config.seeds().provider() == null && !seeds.isEmpty()
+				&& seeds.stream().allMatch((seed) -> loopbackAddressOf(seed) != null));
+	}
+
+	/**
 	 * Rejects the settings of a confined member if they lead beyond the loopback
 	 * interface. Ignoring them instead would make each instance a cluster of its own,
 	 * which runs every job.

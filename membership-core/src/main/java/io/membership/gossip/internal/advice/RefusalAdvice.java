@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.GossipDrop;
@@ -84,7 +85,20 @@ public final class RefusalAdvice {
 					"If it is a member, raise membership.limits.memory here to more than five times the data in transit, and the heap with it. "
 							+ "That data must also fit into TransportConfig.inboundByteBudget, 64 MiB by default. Otherwise, restrict access to the gossip port.")));
 
+	private static final Set<DropReason> MISMATCHES = Set.of(WireDrop.DECRYPTION_FAILED, WireDrop.NOT_ENCRYPTED,
+			WireDrop.UNEXPECTED_ENCRYPTION, WireDrop.LABEL_MISMATCH, WireDrop.VERSION_INVALID,
+			TransportDrop.NOT_ENCRYPTED, TransportDrop.UNEXPECTED_ENCRYPTION, TransportDrop.TLS_REFUSED,
+			TransportDrop.VERSION_INVALID);
+
 	private RefusalAdvice() {
+	}
+
+	/**
+	 * Returns whether a failed exchange shows that the peer is a member with another
+	 * cluster name, key, TLS setting or protocol.
+	 */
+	public static boolean isMismatch(IOException cause) {
+		return cause instanceof FrameRefusedException refusal && MISMATCHES.contains(refusal.reason());
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.membership.gossip.internal.config;
 
+import java.time.Duration;
 import java.util.List;
 
 import io.membership.ConfigException;
@@ -13,7 +14,11 @@ import org.immutables.value.Value;
 public abstract class DefaultSeedsConfig implements SeedsConfig, SettingRules.Group {
 
 	public static SeedsConfig defaults() {
-		return ImmutableSeedsConfig.builder().addresses(List.of()).retry(DefaultRetry.defaults()).build();
+		return ImmutableSeedsConfig.builder()
+			.addresses(List.of())
+			.grace(Duration.ofSeconds(10))
+			.retry(DefaultRetry.defaults())
+			.build();
 	}
 
 	@Value.Check
@@ -31,6 +36,7 @@ public abstract class DefaultSeedsConfig implements SeedsConfig, SettingRules.Gr
 				throw new ConfigException("join", ex.getMessage() + ".", "Correct or remove the address.");
 			}
 		}
+		SettingRules.requireNotNegative("SeedsConfig.grace", grace());
 		SettingRules.check(retry());
 	}
 

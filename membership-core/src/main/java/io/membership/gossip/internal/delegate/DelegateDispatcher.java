@@ -3,8 +3,7 @@ package io.membership.gossip.internal.delegate;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -23,7 +22,6 @@ import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.Mailbox;
-import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.runtime.RunningListeners;
 import io.membership.internal.runtime.Subscribers;
 import io.membership.internal.wire.Message;
@@ -63,10 +61,6 @@ public final class DelegateDispatcher {
 	private final Consumer<Member> extensionMemberListener;
 
 	private volatile boolean joiningLargeCluster;
-
-	private final RateLimit droppedStateWarningLimit = new RateLimit(Duration.ofSeconds(30));
-
-	private BooleanSupplier latestMergeReturned = () -> true;
 
 	public DelegateDispatcher(NodeContext context, Delegates delegates, Subscribers<Notice> subscribers,
 			RunningListeners delegateCalls, boolean hasProtocolLayer, Consumer<Member> extensionMemberListener) {
@@ -156,53 +150,36 @@ public final class DelegateDispatcher {
 
 	/**
 	 * Delivers the state of another member's application.
-	 * @return a condition that holds when the delegate has returned, or will not be
-	 * called
+	 * @return completes on any thread with whether the delegate has merged it, or had
+	 * nothing to merge
 	 */
-	public BooleanSupplier mergeUserState(byte[] state, boolean join) {
+	public CompletableFuture<Boolean> mergeUserState(byte[] state, boolean join) {
 		UserDelegate user = this.delegates.user();
 		if (user == null || state.length == 0) {
-			return () -> true;
+			return CompletableFuture.completedFuture(true);
 		}
-		AtomicBoolean returned = new AtomicBoolean();
+		CompletableFuture<Boolean> merged = new CompletableFuture<>();
 		Notice call = new Notice.Call(() -> {
 			try {
 				user.mergeRemoteState(state, join);
+				merged.complete(true);
 			}
 			finally {
-				returned.set(true);
+				merged.complete(false);
 			}
 		}, state.length);
 		if (this.hasProtocolLayer) {
 			notifyLayer(call);
 		}
-		else if (this.applicationMailbox.put(call)) {
-			this.latestMergeReturned = returned::get;
-			return this.latestMergeReturned;
+		else if (!this.applicationMailbox.put(call)) {
+			merged.complete(false);
 		}
-		else if (join && this.droppedStateWarningLimit.tryAcquire(this.context.now())) {
-			logger.warn("The state of a join was dropped because the queue of the delegates is full, "
-					+ "so the application may lack it");
-		}
-		return () -> true;
-	}
-
-	/**
-	 * Returns a condition that holds when the application has merged all states that have
-	 * arrived so far.
-	 */
-	public BooleanSupplier trackPendingMerges() {
-		return this.latestMergeReturned;
+		return merged;
 	}
 
 	/** Returns whether the application receives the states of other members. */
 	public boolean mergesState() {
 		return this.delegates.user() != null && !this.hasProtocolLayer;
-	}
-
-	/** Returns whether a delegate still has work to do when a join's exchanges end. */
-	public boolean handlesJoins() {
-		return mergesState() || this.delegates.alive() != null;
 	}
 
 	/**

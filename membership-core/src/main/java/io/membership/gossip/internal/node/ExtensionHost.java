@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.sync.Arrival;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.MemoryBudget;
@@ -68,14 +69,9 @@ public final class ExtensionHost {
 		return node != null && node.supportsExtension(Message.Alive.CAPABILITY_CHANNELS);
 	}
 
-	/** Returns whether the first attempt to join through the seeds is in progress. */
-	public boolean isJoining() {
-		return this.parts.reconnector.isFirstAttemptRunning();
-	}
-
-	/** Returns whether any join has merged the state of another member. */
-	public boolean hasJoined() {
-		return this.parts.joiner.hasReachedMember();
+	/** Returns the owner of the question whether this member has found its cluster. */
+	public Arrival arrival() {
+		return this.parts.arrival;
 	}
 
 	/** Returns the size of the largest message that fits into a packet. */

@@ -17,6 +17,7 @@ import io.membership.Addresses;
 import io.membership.ConfigException;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
+import io.membership.gossip.ArrivalState;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
@@ -308,6 +309,11 @@ public final class GossipCore {
 	boolean isRunning() {
 		Run current = this.currentRun.get();
 		return current != null && current.assembled && !current.closing.get();
+	}
+
+	ArrivalState arrivalState() {
+		GossipParts latest = this.parts;
+		return (latest != null) ? latest.arrival.state() : ArrivalState.SEARCHING;
 	}
 
 	LoopCalls applicationCalls() {

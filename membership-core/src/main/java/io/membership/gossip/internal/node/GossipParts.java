@@ -2,6 +2,7 @@ package io.membership.gossip.internal.node;
 
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -49,6 +50,9 @@ import io.membership.gossip.internal.state.StateMachine;
 import io.membership.gossip.internal.state.SuspicionLimiter;
 import io.membership.gossip.internal.state.Suspicions;
 import io.membership.gossip.internal.state.Transitions;
+import io.membership.gossip.internal.sync.Arrival;
+import io.membership.gossip.internal.sync.ArrivalListener;
+import io.membership.gossip.internal.sync.JoinEvidence;
 import io.membership.gossip.internal.sync.Joiner;
 import io.membership.gossip.internal.sync.LeaveAnnouncement;
 import io.membership.gossip.internal.sync.LocalState;
@@ -80,7 +84,7 @@ import org.jspecify.annotations.Nullable;
  * one gets a small interface, which this class implements by forwarding. Each run of the
  * member has new parts.
  */
-public final class GossipParts implements FailureDeclarer, PushPullRequests, NameClaims.ClaimHandler {
+public final class GossipParts implements FailureDeclarer, PushPullRequests, NameClaims.ClaimHandler, ArrivalListener {
 
 	public final NodeContext context;
 
@@ -143,6 +147,8 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	final Joiner joiner;
 
 	final Reconnector reconnector;
+
+	final Arrival arrival;
 
 	final Diagnoser diagnoser;
 
@@ -240,15 +246,19 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				this.capabilityRepair);
 
 		// Build push/pull and the parts that join, leave and diagnose.
-		LocalState localState = new LocalState(this.context, this.table, this.nameClaims, delegates.user(), layered);
-		this.pushPull = new PushPull(this.context, this.table, this.streams, localState, new StateMerger(this.context,
-				this.table, this.aliveGate, aliveValidator, this.queues.membershipUpdates(), this.delegateDispatcher));
+		LocalState localState = new LocalState(this.context, this.table, this.nameClaims, delegates.user(), layered,
+				this);
+		this.pushPull = new PushPull(this.context, this.table, this.streams, localState,
+				new StateMerger(this.context, this.table, this.aliveGate, aliveValidator,
+						this.queues.membershipUpdates(), this.delegateDispatcher, this));
+		JoinEvidence evidence = new JoinEvidence(config);
 		this.joiner = new Joiner(this.context, localAddress, this.table, resolver, this.pushPull, this.lostMembers,
-				joins, this.self, this.delegateDispatcher);
+				joins, this.self, this.delegateDispatcher, evidence, this.pinger, this.streams);
 		this.leaveAnnouncement = new LeaveAnnouncement(this.context, joins, this.self, this.table);
 		SeedSource seeds = new SeedSource(this.context, resolver);
 		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lostMembers,
 				this.pushPull, layer);
+		this.arrival = new Arrival(this.context, this.table, this.reconnector, this.joiner, evidence);
 		this.diagnoser = new Diagnoser(this.context, localAddress, this.table, this.self, reachability, seeds,
 				this.joiner, new SeedCheck.Dependencies(resolver, this.pinger, this.streams, this.pushPull),
 				transport::isDetached);
@@ -297,7 +307,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 			this.suppliedBroadcasts.start();
 		}
 		this.pushPull.start();
-		this.reconnector.start();
+		this.arrival.start();
 		this.diagnoser.start();
 		new AddressMonitor(this.context, this.localAddress, this.table, this.transport::setAddressLost).start();
 		this.encryptionMonitor.start();
@@ -346,6 +356,16 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	@Override
 	public void exchangeStateWith(InetSocketAddress address) {
 		this.pushPull.exchangeNowWith(address);
+	}
+
+	@Override
+	public boolean isEstablished() {
+		return this.arrival.state().isEstablished();
+	}
+
+	@Override
+	public void onStateArrived(Message.PushPull remote, CompletableFuture<Boolean> handled) {
+		this.arrival.onStateArrived(remote, handled);
 	}
 
 	@Override

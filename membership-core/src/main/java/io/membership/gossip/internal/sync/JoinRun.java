@@ -11,7 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * exchanges start after a short delay while earlier ones are still open: the concurrency
  * doubles with each delay in which none succeeds. Once a member is reached, the result is
  * reported without waiting for timeouts, and open exchanges continue in the background.
- * If the application merges states, only silent addresses are left behind, because the
- * first member to answer may be as new as this one while a slow one has the state.
- * Confined to the event loop.
+ * If the application merges states and has none yet, only silent addresses are left
+ * behind, because the first member to answer may be as new as this one while a slow one
+ * has the state. Confined to the event loop.
  */
 final class JoinRun {
 
@@ -64,11 +64,18 @@ final class JoinRun {
 
 	private final Map<String, String> failures = new LinkedHashMap<>();
 
-	/** The addresses whose exchange waits for an application's state, on either side. */
-	private final Set<InetSocketAddress> awaitedAddresses = new HashSet<>();
+	/** The exchanges in the result, until the delegates have handled their states. */
+	private final List<CompletableFuture<?>> merges = new ArrayList<>();
 
-	/** Whether the delegates have handled the state, for each exchange in the result. */
-	private final List<BooleanSupplier> handledConditions = new ArrayList<>();
+	private Consumer<Set<InetSocketAddress>> seedsListener = (addresses) -> {
+	};
+
+	/** Whether a lookup or a seed provider has failed. */
+	private boolean seedsIncomplete;
+
+	private int closedLoopbackPorts;
+
+	private boolean hasClusterState;
 
 	/** Open lookups, plus one until {@link #finishAddingTargets()}. */
 	private int pendingAddressSources = 1;
@@ -116,9 +123,27 @@ final class JoinRun {
 		return this;
 	}
 
+	/** Passes all addresses of the seeds to a listener, unless a lookup fails. */
+	JoinRun whenSeedsResolved(Consumer<Set<InetSocketAddress>> listener) {
+		this.seedsListener = listener;
+		return this;
+	}
+
+	/** Declares that a seed provider has failed or has not answered. */
+	void markSeedsIncomplete() {
+		this.seedsIncomplete = true;
+	}
+
 	/** Declares that nothing more will be added. */
 	void finishAddingTargets() {
 		this.pendingAddressSources--;
+		onAddressesAdded();
+	}
+
+	private void onAddressesAdded() {
+		if (this.pendingAddressSources == 0 && !this.seedsIncomplete) {
+			this.seedsListener.accept(this.resolvedAddresses);
+		}
 		startExchangesOrFinish();
 	}
 
@@ -128,6 +153,7 @@ final class JoinRun {
 			this.pendingAddressSources--;
 			this.unansweredSeeds.remove(lookup.seed());
 			if (lookup.error() != null) {
+				this.seedsIncomplete = true;
 				this.failures.put(JoinAddress.describe(lookup.seed()), lookup.error());
 			}
 			for (InetSocketAddress address : lookup.addresses()) {
@@ -138,7 +164,7 @@ final class JoinRun {
 		}
 		this.pendingTargets.removeIf((member) -> added.contains(member.getKey()));
 		added.forEach((address) -> this.pendingTargets.add(Map.entry(address, Joiner.ANY_NODE_NAME)));
-		startExchangesOrFinish();
+		onAddressesAdded();
 	}
 
 	private void startExchangesOrFinish() {
@@ -165,7 +191,7 @@ final class JoinRun {
 		this.tickScheduled = false;
 		this.ticksWithoutSuccess++;
 		if (this.pendingTargets.isEmpty()) {
-			if (this.joiner.mergesState() && !this.awaitedAddresses.isEmpty()) {
+			if (!this.hasClusterState && this.joiner.awaitsStateFor(this)) {
 				this.ticksWithoutSuccess = 0;
 			}
 			if (this.reachedCount > 0 && this.ticksWithoutSuccess >= IDLE_TICKS_BEFORE_REPORT) {
@@ -179,28 +205,6 @@ final class JoinRun {
 		startExchangesOrFinish();
 	}
 
-	void setAwaited(InetSocketAddress address, boolean awaited) {
-		if (awaited) {
-			this.awaitedAddresses.add(address);
-		}
-		else {
-			this.awaitedAddresses.remove(address);
-		}
-	}
-
-	boolean isReported() {
-		return this.resultReported;
-	}
-
-	/**
-	 * Returns whether the delegates have handled what this run has brought, and no state
-	 * is still to come for them.
-	 */
-	boolean isHandled() {
-		this.handledConditions.removeIf(BooleanSupplier::getAsBoolean);
-		return this.handledConditions.isEmpty() && (this.resultReported || !this.joiner.mergesState());
-	}
-
 	void onExchangeSucceeded(InetSocketAddress address, PushPull.MergeResult merged) {
 		if (!merged.reachedOnlySelf()) {
 			this.reachedCount++;
@@ -209,11 +213,12 @@ final class JoinRun {
 			this.ticksWithoutSuccess = this.tickScheduled ? -1 : 0;
 			this.firstReachedAddress = (this.firstReachedAddress != null) ? this.firstReachedAddress : address;
 			this.foundNewMembers |= merged.foundNewMembers();
+			this.hasClusterState |= merged.hasClusterState();
 			if (this.resultReported) {
 				this.joiner.scheduleFollowUpPushPull();
 			}
 			else {
-				this.handledConditions.add(merged.handled());
+				this.merges.add(merged.handled());
 			}
 		}
 		onExchangeEnded(address);
@@ -225,9 +230,12 @@ final class JoinRun {
 		onExchangeEnded(address);
 	}
 
+	void onPortClosed(InetSocketAddress address) {
+		this.closedLoopbackPorts += address.getAddress().isLoopbackAddress() ? 1 : 0;
+	}
+
 	private void onExchangeEnded(InetSocketAddress address) {
 		this.unansweredSeeds.remove(Addresses.format(address));
-		this.awaitedAddresses.remove(address);
 		this.runningExchanges--;
 		startExchangesOrFinish();
 	}
@@ -249,9 +257,10 @@ final class JoinRun {
 		}
 		this.unansweredSeeds.forEach((seed) -> all.put(JoinAddress.describe(seed),
 				"no answer yet; the attempt continues in the background"));
-		this.onComplete
-			.accept(new Joiner.Attempt(new JoinResult(this.reachedCount, all), Set.copyOf(this.resolvedAddresses),
-					this.firstReachedAddress, this.foundNewMembers, this.foundReusedAddress, this::isHandled));
+		this.onComplete.accept(new Joiner.Attempt(new JoinResult(this.reachedCount, all),
+				Set.copyOf(this.resolvedAddresses), this.firstReachedAddress, this.foundNewMembers,
+				this.foundReusedAddress, CompletableFuture.allOf(this.merges.toArray(CompletableFuture[]::new)),
+				this.reachedCount == 0 && !this.seedsIncomplete && all.size() == this.closedLoopbackPorts));
 	}
 
 }

@@ -5,11 +5,11 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -26,6 +26,7 @@ import io.membership.gossip.internal.advice.ForeignAgents;
 import io.membership.gossip.internal.advice.RefusalAdvice;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
+import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.table.LostMembers;
@@ -33,7 +34,6 @@ import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.LruMap;
-import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -63,11 +63,10 @@ public final class Joiner {
 	/** Addresses whose last attempt is remembered. */
 	private static final int MAX_REMEMBERED_ATTEMPTS = 2 * MAX_CONCURRENCY;
 
-	private static final int MAX_REMEMBERED_RUNS = 64;
+	/** Above this many open exchanges, none is repeated before it has ended. */
+	private static final int MAX_EXCHANGES_FOR_OVERLAP = 64;
 
 	private static final Duration DELEGATE_TIMEOUT = Duration.ofMinutes(1);
-
-	private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
 	private final NodeContext context;
 
@@ -90,16 +89,17 @@ public final class Joiner {
 
 	private final DelegateDispatcher delegates;
 
-	/** Includes the runs that are not handled yet. Bounded for a stuck delegate. */
-	private final Set<JoinRun> recentRuns = Collections.newSetFromMap(new LruMap<>(MAX_REMEMBERED_RUNS));
+	private final JoinEvidence evidence;
 
-	private final RateLimit missingStateWarningLimit = new RateLimit(Duration.ofMinutes(1));
+	private final Pinger pinger;
 
-	private boolean hasReachedMember;
+	private final Streams streams;
+
+	private final List<Exchange> openExchanges = new ArrayList<>();
 
 	public Joiner(NodeContext context, LocalAddress localAddress, MemberTable table, SeedResolver resolver,
 			PushPull pushPull, LostMembers lostMembers, OpenJoins openJoins, LocalMember self,
-			DelegateDispatcher delegates) {
+			DelegateDispatcher delegates, JoinEvidence evidence, Pinger pinger, Streams streams) {
 		this.context = context;
 		this.localAddress = localAddress;
 		this.table = table;
@@ -109,6 +109,9 @@ public final class Joiner {
 		this.openJoins = openJoins;
 		this.self = self;
 		this.delegates = delegates;
+		this.evidence = evidence;
+		this.pinger = pinger;
+		this.streams = streams;
 	}
 
 	/**
@@ -118,37 +121,24 @@ public final class Joiner {
 	 * @param done receives the result on the event loop
 	 */
 	public void join(Collection<String> addresses, boolean awaitDelegates, Consumer<JoinResult> done) {
-		newJoinRun(Integer.MAX_VALUE, (address) -> true,
-				(attempt) -> awaitHandled(awaitDelegates ? attempt.handled() : () -> true, this.context.now(),
-						() -> done.accept(attempt.result())))
-			.addSeeds(addresses)
-			.finishAddingTargets();
+		newJoinRun(Integer.MAX_VALUE, (address) -> true, (attempt) -> {
+			if (awaitDelegates && !attempt.handled().isDone()) {
+				awaitDelegates(attempt.handled(), () -> done.accept(attempt.result()));
+			}
+			else {
+				done.accept(attempt.result());
+			}
+		}).addSeeds(addresses).finishAddingTargets();
 	}
 
-	/**
-	 * Waits until the delegates have handled this member's joins so far, and the states
-	 * that have already arrived in other exchanges, which may be the only source. Later
-	 * exchanges do not prolong the wait.
-	 */
-	public void awaitPendingJoins(Runnable then) {
-		List<JoinRun> runs = List.copyOf(this.recentRuns);
-		BooleanSupplier merged = this.delegates.trackPendingMerges();
-		awaitHandled(() -> merged.getAsBoolean() && runs.stream().allMatch(JoinRun::isHandled), this.context.now(),
-				then);
-	}
-
-	private void awaitHandled(BooleanSupplier handled, long since, Runnable then) {
-		if (handled.getAsBoolean()) {
-			then.run();
-		}
-		else if (this.context.now() - since < DELEGATE_TIMEOUT.toNanos()) {
-			this.context.runtime().schedule(POLL_INTERVAL.toNanos(), () -> awaitHandled(handled, since, then));
-		}
-		else {
-			logger.warn("A join has not finished within a minute, so the application continues without the "
-					+ "cluster's state or members. Take a thread dump to see whether a delegate or a seed lookup is blocked");
-			then.run();
-		}
+	private void awaitDelegates(CompletableFuture<?> handled, Runnable then) {
+		this.context.runtime().schedule(DELEGATE_TIMEOUT.toNanos(), () -> {
+			if (handled.complete(null)) {
+				logger.warn("A delegate has not handled a join within a minute, so the application continues without "
+						+ "the cluster's state or members. Take a thread dump to see where it is blocked");
+			}
+		});
+		handled.thenRun(() -> this.context.runtime().execute(then));
 	}
 
 	boolean mergesState() {
@@ -156,10 +146,38 @@ public final class Joiner {
 	}
 
 	JoinRun newJoinRun(int enough, Predicate<InetSocketAddress> wanted, Consumer<Attempt> done) {
-		JoinRun run = new JoinRun(this, this.context, enough, wanted, done);
-		this.recentRuns.removeIf((earlier) -> earlier.isReported() && earlier.isHandled());
-		this.recentRuns.add(run);
-		return run;
+		return new JoinRun(this, this.context, enough, wanted, done);
+	}
+
+	/** Returns whether a run waits for an application's state, on either side. */
+	boolean awaitsStateFor(JoinRun run) {
+		return mergesState()
+				&& this.openExchanges.stream().anyMatch((exchange) -> exchange.run == run && !exchange.connecting);
+	}
+
+	/** Returns whether another exchange with an address would only add load. */
+	boolean isBusyWith(InetSocketAddress address) {
+		boolean many = this.openExchanges.size() > MAX_EXCHANGES_FOR_OVERLAP;
+		return this.openExchanges.stream()
+			.anyMatch((exchange) -> exchange.address.equals(address) && (many || !exchange.connecting));
+	}
+
+	/**
+	 * Completes with whether a member answers a ping over TCP at any of the addresses.
+	 */
+	CompletableFuture<Boolean> pingAny(List<InetSocketAddress> addresses, Duration timeout) {
+		CompletableFuture<Boolean> answered = new CompletableFuture<>();
+		Set<InetSocketAddress> open = new HashSet<>(addresses);
+		for (InetSocketAddress address : addresses) {
+			this.streams.exchange(address, this.pinger.newPing(0, ""), timeout,
+					Streams.ReplyHandler.of((reply) -> answered.complete(true), (cause) -> {
+						open.remove(address);
+						if (open.isEmpty()) {
+							answered.complete(false);
+						}
+					}));
+		}
+		return addresses.isEmpty() ? CompletableFuture.completedFuture(false) : answered;
 	}
 
 	/**
@@ -219,11 +237,6 @@ public final class Joiner {
 		return "Joined the cluster";
 	}
 
-	/** Returns whether any join has merged the state of another member. */
-	public boolean hasReachedMember() {
-		return this.hasReachedMember;
-	}
-
 	/**
 	 * Exchanges the full state with the node at an address.
 	 * @param name the name that the node must have, or {@link #ANY_NODE_NAME}
@@ -236,94 +249,35 @@ public final class Joiner {
 					false);
 			return;
 		}
-		if (name.equals(ANY_NODE_NAME)) {
-			startPushPull(address, run);
+		Exchange exchange = new Exchange(address, name.equals(ANY_NODE_NAME), run);
+		this.openExchanges.add(exchange);
+		this.evidence.onAttempt(address);
+		if (exchange.seed) {
+			this.pushPull.exchange(address, true, exchange);
 			return;
 		}
+		exchange.onConnecting();
 		this.pushPull.fetchRemoteState(address, Streams.ReplyHandler.of((reply) -> {
 			if (!(reply instanceof Message.PushPull state)) {
-				onJoinFailed(address, new IOException("expected a push/pull reply, got " + reply.type()), run);
+				exchange.onFailure(new IOException("expected a push/pull reply, got " + reply.type()));
 			}
 			else if (state.nodes()
 				.stream()
 				.anyMatch((node) -> node.name().equals(name) && StateMerger.isPresent(node)
 						&& address.equals(AddressRules.ofWire(node.addr(), node.port())))) {
-				startPushPull(address, run);
+				exchange.connecting = false;
+				this.pushPull.exchange(address, true, exchange);
 			}
 			else {
+				exchange.close();
 				onAddressReused(address, name, run);
 			}
-		}, (cause) -> onJoinFailed(address, cause, run)));
-	}
-
-	private void startPushPull(InetSocketAddress address, JoinRun run) {
-		run.setAwaited(address, true);
-		this.pushPull.exchange(address, true, new PushPull.ExchangeListener() {
-
-			private boolean open;
-
-			@Override
-			public void onConnecting() {
-				run.setAwaited(address, false);
-			}
-
-			@Override
-			public boolean onConnected() {
-				run.setAwaited(address, true);
-				this.open = Joiner.this.openJoins.tryBeginJoin();
-				return this.open;
-			}
-
-			@Override
-			public void onSuccess(PushPull.MergeResult merged) {
-				recordAttempt(address, null);
-				Joiner.this.hasReachedMember |= !merged.reachedOnlySelf();
-				if (merged.foundNewMembers() || merged.livenessDiffers()) {
-					Joiner.this.self.reannounce();
-				}
-				close();
-				run.onExchangeSucceeded(address, merged);
-			}
-
-			@Override
-			public void onFailure(IOException cause) {
-				if (this.open) {
-					onStateMissing(address, cause);
-				}
-				close();
-				onJoinFailed(address, cause, run);
-			}
-
-			private void close() {
-				if (this.open) {
-					this.open = false;
-					Joiner.this.openJoins.endJoin();
-				}
-			}
-
-		});
-	}
-
-	/**
-	 * Handles a failed join with a seed that has accepted the connection. Unlike an
-	 * unreachable one, it is running, so it may have a state that the application now
-	 * lacks. If only its reply was lost, it gossips to this member, which then counts as
-	 * joined and does not retry its seeds.
-	 */
-	private void onStateMissing(InetSocketAddress address, IOException cause) {
-		if (!mergesState() || isClosed()) {
-			return;
-		}
-		this.pushPull.scheduleRetryWith(address);
-		if (this.missingStateWarningLimit.tryAcquire(this.context.now())) {
-			String seed = Addresses.format(address);
-			logger.warn("The state of the seed {} has not arrived, so the application may lack it: {}", seed,
-					RefusalAdvice.explain(cause, seed, this.context.config()));
-		}
+		}, exchange::onFailure));
 	}
 
 	private void onAddressReused(InetSocketAddress address, String name, JoinRun run) {
 		String text = Addresses.format(address);
+		this.evidence.onAnswered(address);
 		this.lostMembers.forget(name);
 		this.context.metrics().increment(GossipDrop.ADDRESS_REUSED);
 		logger.info("Another node now has the address {} of member {}; it is joined only if the seeds lead to it", text,
@@ -343,6 +297,74 @@ public final class Joiner {
 		this.lastAttemptByAddress.put(address, new Diagnosis.Attempt(this.context.runtime().wallClock(), error));
 	}
 
+	/** The exchange of one run with one address. */
+	private final class Exchange implements PushPull.ExchangeListener {
+
+		private final InetSocketAddress address;
+
+		private final boolean seed;
+
+		private final JoinRun run;
+
+		private boolean connecting;
+
+		private boolean connected;
+
+		Exchange(InetSocketAddress address, boolean seed, JoinRun run) {
+			this.address = address;
+			this.seed = seed;
+			this.run = run;
+		}
+
+		@Override
+		public void onConnecting() {
+			this.connecting = true;
+		}
+
+		@Override
+		public boolean onConnected() {
+			this.connecting = false;
+			this.connected = Joiner.this.openJoins.tryBeginJoin();
+			Joiner.this.evidence.onConnected(this.address);
+			return this.connected;
+		}
+
+		@Override
+		public void onSuccess(PushPull.MergeResult merged) {
+			recordAttempt(this.address, null);
+			Joiner.this.evidence.onAnswered(this.address);
+			merged.handled().thenAccept((succeeded) -> {
+				if (!succeeded) {
+					Joiner.this.context.runtime().execute(() -> Joiner.this.evidence.onMergeFailed(this.address));
+				}
+			});
+			if (merged.foundNewMembers() || merged.livenessDiffers()) {
+				Joiner.this.self.reannounce();
+			}
+			close();
+			this.run.onExchangeSucceeded(this.address, merged);
+		}
+
+		@Override
+		public void onFailure(IOException cause) {
+			Joiner.this.evidence.onFailed(this.address, this.seed, this.connected, cause);
+			if (Streams.isConnectionRefused(cause)) {
+				this.run.onPortClosed(this.address);
+			}
+			close();
+			onJoinFailed(this.address, cause, this.run);
+		}
+
+		void close() {
+			Joiner.this.openExchanges.remove(this);
+			if (this.connected) {
+				this.connected = false;
+				Joiner.this.openJoins.endJoin();
+			}
+		}
+
+	}
+
 	/**
 	 * Outcome of a join attempt.
 	 *
@@ -352,11 +374,14 @@ public final class Joiner {
 	 * @param firstReachedAddress the first address that was reached, or {@code null}
 	 * @param foundNewMembers whether it discovered new live members
 	 * @param foundReusedAddress whether it found another node at the address of a member
-	 * @param handled tells whether the delegates have handled what it has brought
+	 * @param handled completes on any thread when the delegates have handled what it has
+	 * brought
+	 * @param onlyClosedLoopbackPorts whether all of its addresses, if any, are known and
+	 * are closed ports of this machine
 	 */
 	public record Attempt(JoinResult result, Set<InetSocketAddress> resolvedSeeds,
 			@Nullable InetSocketAddress firstReachedAddress, boolean foundNewMembers, boolean foundReusedAddress,
-			BooleanSupplier handled) {
+			CompletableFuture<?> handled, boolean onlyClosedLoopbackPorts) {
 
 		/** Formats the failures as one line of bounded length that is safe to log. */
 		String formatFailures() {

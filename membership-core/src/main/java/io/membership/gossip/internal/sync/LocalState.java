@@ -38,7 +38,7 @@ public final class LocalState {
 	private static final int MAX_USER_STATE_BYTES = 20 * 1024 * 1024;
 
 	private record PendingRequest(boolean join, Consumer<Message.PushPull> consumer, @Nullable Runnable refusal,
-			long id) {
+			long id, boolean searching) {
 	}
 
 	private final NodeContext context;
@@ -53,6 +53,8 @@ public final class LocalState {
 
 	private final AsyncCall delegateCall;
 
+	private final ArrivalListener arrival;
+
 	private final Deque<PendingRequest> pendingRequests = new ArrayDeque<>();
 
 	private final RateLimit refusalWarningLimit = new RateLimit(Duration.ofSeconds(30));
@@ -64,12 +66,13 @@ public final class LocalState {
 	private long nextRequestId;
 
 	public LocalState(NodeContext context, MemberTable table, NameClaims nameClaims,
-			@Nullable UserDelegate userDelegate, boolean hasProtocolLayer) {
+			@Nullable UserDelegate userDelegate, boolean hasProtocolLayer, ArrivalListener arrival) {
 		this.context = context;
 		this.table = table;
 		this.nameClaims = nameClaims;
 		this.userDelegate = userDelegate;
 		this.hasProtocolLayer = hasProtocolLayer;
+		this.arrival = arrival;
 		NodeRuntime runtime = context.runtime();
 		this.delegateCall = new AsyncCall(runtime, hasProtocolLayer ? runtime::execute : runtime.blockingExecutor());
 	}
@@ -83,12 +86,16 @@ public final class LocalState {
 	 * to use its previous one
 	 */
 	void collect(boolean join, Consumer<Message.PushPull> consumer, @Nullable Runnable refusal) {
+		// Read this before the delegate is called, because its result may lack a merge
+		// that
+		// ends in the meantime.
+		boolean searching = !this.arrival.isEstablished();
 		if (this.userDelegate == null) {
-			consumer.accept(new Message.PushPull(join, collectNodeStates(), this.previousUserState));
+			consumer.accept(new Message.PushPull(join, collectNodeStates(), this.previousUserState, searching));
 			return;
 		}
 		long token = this.nextRequestId++;
-		this.pendingRequests.add(new PendingRequest(join, consumer, refusal, token));
+		this.pendingRequests.add(new PendingRequest(join, consumer, refusal, token, searching));
 		if (!this.hasProtocolLayer) {
 			// The timer is never canceled. It captures only the ID of the request, so
 			// that it does not keep a finished exchange in memory.
@@ -165,7 +172,7 @@ public final class LocalState {
 			else {
 				request.consumer()
 					.accept(new Message.PushPull(request.join(), collectNodeStates(),
-							(state != null) ? state : this.previousUserState));
+							(state != null) ? state : this.previousUserState, request.searching() || state == null));
 			}
 		}
 		return !served.isEmpty();

@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.membership.Addresses;
@@ -89,10 +89,12 @@ public final class PushPull {
 	 * @param reachedOnlySelf whether the only node present there is this member, with its
 	 * current address and incarnation. A member is normally present in its own state, so
 	 * the answer came from this member itself, for example through a load balancer
-	 * @param handled tells whether the application's delegates have handled the state
+	 * @param hasClusterState whether it is an established member's, and has a user state
+	 * @param handled completes on any thread when the application's delegates are done,
+	 * with whether they have merged the state
 	 */
 	public record MergeResult(boolean livenessDiffers, boolean foundNewMembers, boolean reachedOnlySelf,
-			BooleanSupplier handled) {
+			boolean hasClusterState, CompletableFuture<Boolean> handled) {
 
 	}
 
@@ -184,33 +186,12 @@ public final class PushPull {
 	}
 
 	private void scheduleFollowUpExchange(long join, int attempts) {
-		runAfterFollowUpDelay(() -> {
+		long delay = FOLLOW_UP_DELAY_NANOS + this.context.runtime().random().nextLong(FOLLOW_UP_DELAY_NANOS);
+		this.context.pauseDetector().schedule(delay, () -> {
 			if (join == this.followUpGeneration && attempts > 0) {
 				exchangeWithRandomMembers(1, () -> scheduleFollowUpExchange(join, attempts - 1));
 			}
 		});
-	}
-
-	/**
-	 * Repeats a failed exchange with a seed shortly, if it has become a member by then. A
-	 * random member would not do, because it may have joined at the same time and lack
-	 * the state too.
-	 */
-	void scheduleRetryWith(InetSocketAddress seed) {
-		scheduleRetryWith(seed, FOLLOW_UP_ATTEMPTS);
-	}
-
-	private void scheduleRetryWith(InetSocketAddress seed, int attempts) {
-		runAfterFollowUpDelay(() -> {
-			if (attempts > 0 && this.table.presentAddresses().contains(seed)) {
-				exchangeInBackground(seed, () -> scheduleRetryWith(seed, attempts - 1));
-			}
-		});
-	}
-
-	private void runAfterFollowUpDelay(Runnable task) {
-		this.context.pauseDetector()
-			.schedule(FOLLOW_UP_DELAY_NANOS + this.context.runtime().random().nextLong(FOLLOW_UP_DELAY_NANOS), task);
 	}
 
 	/**
@@ -325,8 +306,10 @@ public final class PushPull {
 	 * that has already forgotten its failure would add it as alive again.
 	 */
 	private Message.PushPull withoutUnreachableSelf(Message.PushPull state) {
-		return !this.context.addressStatus().isUnreachable() ? state : new Message.PushPull(state.join(),
-				state.nodes().stream().filter((node) -> !this.context.isSelf(node.name())).toList(), state.userState());
+		return !this.context.addressStatus().isUnreachable() ? state
+				: new Message.PushPull(state.join(),
+						state.nodes().stream().filter((node) -> !this.context.isSelf(node.name())).toList(),
+						state.userState(), state.searching());
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -32,11 +33,11 @@ import org.slf4j.event.Level;
  * members does not matter. (In memberlist, two halves that have forgotten each other
  * never merge; see its issue 222.)
  * <p>
- * Until this member has found a peer, all seeds are retried with a jittered delay that
- * backs off once the other members have had time to start. After that, seeds are resolved
- * again at long intervals, and addresses that belong to no live member are contacted.
- * Intervals are shorter while no seed is a member, because a restarted seed knows only
- * the other seeds.
+ * The {@link Arrival} paces the first attempts. If this member is alone afterward, all
+ * seeds are retried with a jittered delay that backs off once the other members have had
+ * time to start, until it has found a peer. After that, seeds are resolved again at long
+ * intervals, and addresses that belong to no live member are contacted. Intervals are
+ * shorter while no seed is a member, because a restarted seed knows only the other seeds.
  * <p>
  * Each side of a partition tries about {@value #LOST_MEMBERS_PER_ROUND} lost members per
  * round in total, regardless of its size, because a single exchange merges two sides.
@@ -101,18 +102,18 @@ public final class Reconnector {
 
 	private final @Nullable FirstJoinListener firstJoinListener;
 
-	private final List<Map.Entry<InetSocketAddress, String>> untriedSnapshotMembers = Collections
-		.synchronizedList(new ArrayList<>());
+	private final List<Map.Entry<InetSocketAddress, String>> snapshotMembers = new ArrayList<>();
+
+	private boolean snapshotFailed;
+
+	private Consumer<Set<InetSocketAddress>> seedsListener = (addresses) -> {
+	};
 
 	private long retryDelayNanos;
 
-	private volatile boolean joined;
-
-	private volatile boolean firstSeedAttemptEnded;
+	private boolean joined;
 
 	private boolean loggedNoSeedReached;
-
-	private boolean loggedAlone;
 
 	private final long startedAtNanos;
 
@@ -136,45 +137,91 @@ public final class Reconnector {
 		this.startedAtNanos = context.now();
 	}
 
-	/** Adds a member of a snapshot. Called before {@link #start()}. */
+	/** Adds a member of a snapshot. Called before the member starts. */
 	public void addSnapshotMember(String name, InetSocketAddress address) {
-		this.untriedSnapshotMembers.add(Map.entry(address, name));
+		this.snapshotMembers.add(Map.entry(address, name));
 		this.lostMembers.remember(name, address);
 	}
 
-	/** Starts the first join and the periodic rounds. */
-	public void start() {
+	/**
+	 * Makes the first attempt to join, and starts the rounds for lost members.
+	 * @param seedsListener receives the addresses of the seeds whenever all are known
+	 * @param done receives {@link Joiner.Attempt#onlyClosedLoopbackPorts()} when the
+	 * seeds and the members of a snapshot have been tried, and the delegates are done
+	 */
+	void start(Consumer<Set<InetSocketAddress>> seedsListener, Consumer<Boolean> done) {
+		this.seedsListener = seedsListener;
 		this.lostMembers.setGoneListener(this::onMemberGone);
-		if (!this.untriedSnapshotMembers.isEmpty()) {
-			joinSnapshotMembers();
+		List<CompletableFuture<Joiner.Attempt>> attempts = new ArrayList<>();
+		if (!this.snapshotMembers.isEmpty()) {
+			attempts.add(joinSnapshotMembers());
 		}
 		if (this.context.config().seeds().retry().enabled()) {
 			this.lostMembers.setReturnListener(this::onMemberReturned);
 			scheduleLostMemberRound();
 		}
-		if (this.seeds.isEmpty() && pickKnownMembers().isEmpty()) {
-			this.joined = true;
-			scheduleNextSeedRound();
+		this.joined = this.seeds.isEmpty() && pickKnownMembers().isEmpty();
+		if (!this.joined) {
+			CompletableFuture<Joiner.Attempt> ended = new CompletableFuture<>();
+			attempts.add(ended);
+			joinSeeds((address) -> true, pickKnownMembers(), ended::complete);
+		}
+		if (attempts.isEmpty()) {
+			done.accept(true);
 			return;
 		}
-		joinSeeds();
+		CompletableFuture
+			.allOf(attempts.stream()
+				.map((attempt) -> attempt.thenCompose(Joiner.Attempt::handled))
+				.toArray(CompletableFuture[]::new))
+			.thenRun(() -> this.context.runtime()
+				.execute(() -> done
+					.accept(attempts.stream().allMatch((each) -> each.join().onlyClosedLoopbackPorts()))));
 	}
 
-	/**
-	 * Returns whether a seed or a member of the snapshot has yet to be tried once.
-	 * Thread-safe.
-	 */
-	public boolean isFirstAttemptRunning() {
-		return !(this.firstSeedAttemptEnded || this.joined) || !this.untriedSnapshotMembers.isEmpty();
+	/** Tries the wanted seeds once more, and the snapshot while this member is alone. */
+	void trySeeds(Predicate<InetSocketAddress> wanted) {
+		if (!this.seeds.isEmpty() && this.table.othersCount() == 0) {
+			joinSeeds(wanted, List.of(), Reconnector::ignore);
+		}
+		else if (!this.seeds.isEmpty()) {
+			this.seeds.addSeedsTo(newReconnectRun(wanted, Reconnector::ignore).whenSeedsResolved(this.seedsListener));
+		}
+		if (this.table.othersCount() == 0 && this.snapshotFailed) {
+			this.joiner.newJoinRun(1, wanted, Reconnector::ignore)
+				.addMembers(this.snapshotMembers.stream().filter((member) -> wanted.test(member.getKey())).toList())
+				.finishAddingTargets();
+		}
 	}
 
-	private void joinSeeds() {
+	/** Joins a member that is already present, which asks the merge delegate too. */
+	void tryMember(NodeRecord member) {
+		this.joiner.newJoinRun(1, (address) -> true, Reconnector::ignore)
+			.addMembers(List.of(Map.entry(member.address(), member.name)))
+			.finishAddingTargets();
+	}
+
+	/** Takes the seeds over from the {@link Arrival}, for as long as the member runs. */
+	void startSeedRounds() {
+		this.snapshotMembers.clear();
+		this.joined |= this.table.othersCount() > 0;
+		scheduleNextSeedRound();
+	}
+
+	private static void ignore(Joiner.Attempt attempt) {
+	}
+
+	private void joinSeeds(Predicate<InetSocketAddress> wanted, List<NodeRecord> members,
+			Consumer<Joiner.Attempt> done) {
 		if (this.firstJoinListener != null) {
 			this.firstJoinListener.onJoinAttemptStarted();
 		}
-		this.seeds.addSeedsTo(this.joiner
-			.newJoinRun(SeedSource.MAX_JOINS_PER_ATTEMPT, (address) -> true, this::onInitialJoinAttemptEnded)
-			.addMembers(pickKnownMembers().stream().map((node) -> Map.entry(node.address(), node.name)).toList()));
+		this.seeds.addSeedsTo(this.joiner.newJoinRun(SeedSource.MAX_JOINS_PER_ATTEMPT, wanted, (attempt) -> {
+			onInitialJoinAttemptEnded(attempt);
+			done.accept(attempt);
+		})
+			.whenSeedsResolved(this.seedsListener)
+			.addMembers(members.stream().map((node) -> Map.entry(node.address(), node.name)).toList()));
 	}
 
 	/** Returns a few members known from the previous run. */
@@ -184,12 +231,13 @@ public final class Reconnector {
 	}
 
 	/** Tries the members of the snapshot in random order until one is reached. */
-	private void joinSnapshotMembers() {
-		for (int i = 1; i < this.untriedSnapshotMembers.size(); i++) {
-			Collections.swap(this.untriedSnapshotMembers, i, this.context.runtime().random().nextInt(i + 1));
+	private CompletableFuture<Joiner.Attempt> joinSnapshotMembers() {
+		CompletableFuture<Joiner.Attempt> ended = new CompletableFuture<>();
+		for (int i = 1; i < this.snapshotMembers.size(); i++) {
+			Collections.swap(this.snapshotMembers, i, this.context.runtime().random().nextInt(i + 1));
 		}
 		this.joiner.newJoinRun(1, (address) -> true, (attempt) -> {
-			this.untriedSnapshotMembers.clear();
+			this.snapshotFailed = attempt.firstReachedAddress() == null && !attempt.foundReusedAddress();
 			if (attempt.firstReachedAddress() != null) {
 				logger.info("Joined the cluster of the snapshot through {}",
 						Addresses.format(attempt.firstReachedAddress()));
@@ -197,12 +245,13 @@ public final class Reconnector {
 			else if (!this.openJoins.isClosed()) {
 				logger.warn("None of the members of the snapshot can be reached");
 			}
-		}).addMembers(this.untriedSnapshotMembers).finishAddingTargets();
+			ended.complete(attempt);
+		}).addMembers(this.snapshotMembers).finishAddingTargets();
+		return ended;
 	}
 
 	private void onInitialJoinAttemptEnded(Joiner.Attempt attempt) {
 		JoinResult result = attempt.result();
-		this.firstSeedAttemptEnded = true;
 		this.seedAddresses = attempt.resolvedSeeds();
 		if (this.firstJoinListener != null) {
 			this.firstJoinListener.onJoinAttemptEnded(result.reached());
@@ -211,30 +260,28 @@ public final class Reconnector {
 			return;
 		}
 		this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
-		boolean onlySelf = result.reached() == 0 && result.failures().isEmpty();
+		if (this.joined) {
+			// An attempt that overlapped with this one has succeeded.
+			return;
+		}
+		boolean onlySelf = result.reached() == 0 && result.failures().isEmpty() && attempt.resolvedSeeds().isEmpty();
 		// If the seeds lead only to this member, keep retrying unless they are fixed
 		// addresses. Host names and providers may soon resolve to other members.
 		this.joined = result.reached() > 0 || (onlySelf && !this.seeds.hasDynamicSeeds());
-		logJoinResult(attempt, onlySelf);
+		logJoinResult(attempt);
 		if (this.joined) {
 			this.retryDelayNanos = this.context.config().seeds().retry().initialDelay().toNanos();
 		}
-		scheduleNextSeedRound();
 	}
 
-	private void logJoinResult(Joiner.Attempt attempt, boolean onlySelf) {
+	private void logJoinResult(Joiner.Attempt attempt) {
 		JoinResult result = attempt.result();
 		InetSocketAddress through = attempt.firstReachedAddress();
 		if (through != null) {
 			logger.info("{} through {} ({} of {} seeds reached)", this.joiner.joinLogMessagePrefix(through),
 					Addresses.format(through), result.reached(), result.reached() + result.failures().size());
 		}
-		else if (onlySelf && !this.loggedAlone) {
-			this.loggedAlone = true;
-			logger.info(this.joined ? "The seeds lead only to this member, so it is the first of its cluster"
-					: "The seeds lead to no other member so far, trying again in the background");
-		}
-		else if (!onlySelf && !this.loggedNoSeedReached) {
+		else if (!result.failures().isEmpty() && !this.loggedNoSeedReached) {
 			this.loggedNoSeedReached = true;
 			boolean again = this.context.config().seeds().retry().enabled();
 			// The other members may still be starting, so this is a warning only if no
@@ -305,7 +352,7 @@ public final class Reconnector {
 			return;
 		}
 		if (!this.joined && this.table.clusterSize() <= 1) {
-			joinSeeds();
+			joinSeeds((address) -> true, pickKnownMembers(), (attempt) -> scheduleNextSeedRound());
 			return;
 		}
 		this.joined = true;
@@ -313,7 +360,7 @@ public final class Reconnector {
 		this.seeds.addSeedsTo(newReconnectRun((address) -> !present.contains(address), (attempt) -> {
 			this.seedAddresses = attempt.resolvedSeeds();
 			scheduleNextSeedRound();
-		}));
+		}).whenSeedsResolved(this.seedsListener));
 	}
 
 	private void scheduleLostMemberRound() {

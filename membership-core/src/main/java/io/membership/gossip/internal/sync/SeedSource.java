@@ -131,11 +131,20 @@ public final class SeedSource {
 	 */
 	void addSeedsTo(JoinRun run) {
 		run.addSeeds(this.configuredSeeds);
-		discoverSeeds((addresses) -> run.addSeeds(addresses).finishAddingTargets());
+		discoverSeeds((addresses) -> {
+			if (this.provider != null && (this.providerFailureLogged || this.providerCall.isInProgress())) {
+				run.markSeedsIncomplete();
+			}
+			run.addSeeds(addresses).finishAddingTargets();
+		});
 	}
 
 	private void discoverSeeds(Consumer<List<String>> done) {
 		if (this.provider == null) {
+			done.accept(List.of());
+			return;
+		}
+		if (this.pendingCallback != null) {
 			done.accept(List.of());
 			return;
 		}

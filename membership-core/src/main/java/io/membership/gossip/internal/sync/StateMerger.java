@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -82,14 +82,17 @@ public final class StateMerger {
 
 	private final DelegateDispatcher delegateDispatcher;
 
+	private final ArrivalListener arrival;
+
 	public StateMerger(NodeContext context, MemberTable table, AliveGate aliveGate, AliveValidator aliveValidator,
-			BroadcastQueue updates, DelegateDispatcher delegateDispatcher) {
+			BroadcastQueue updates, DelegateDispatcher delegateDispatcher, ArrivalListener arrival) {
 		this.context = context;
 		this.table = table;
 		this.aliveGate = aliveGate;
 		this.aliveValidator = aliveValidator;
 		this.updates = updates;
 		this.delegateDispatcher = delegateDispatcher;
+		this.arrival = arrival;
 	}
 
 	/**
@@ -112,7 +115,7 @@ public final class StateMerger {
 		}
 		this.delegateDispatcher.checkMergeVeto(() -> membersOf(remote.nodes()), (veto) -> {
 			if (veto != null) {
-				outcome.onFailure(new IOException("Merge vetoed: " + SafeText.of(veto)));
+				outcome.onFailure(new VetoException("Merge vetoed: " + SafeText.of(veto)));
 			}
 			else {
 				enqueue(merge);
@@ -125,6 +128,7 @@ public final class StateMerger {
 	}
 
 	private void enqueue(Merge merge) {
+		this.arrival.onStateArrived(merge.remote, merge.handled);
 		this.merges.add(merge);
 		if (this.merges.size() == 1) {
 			startMerge(merge);
@@ -176,10 +180,11 @@ public final class StateMerger {
 			this.delegateDispatcher.endLargeJoin();
 			logger.info("The cluster has {} members, which are not logged individually", this.table.clusterSize());
 		}
-		BooleanSupplier merged = this.delegateDispatcher.mergeUserState(merge.remote.userState(), merge.join);
-		BooleanSupplier decided = this.aliveGate.trackPendingDecisions(merge.remote.nodes());
+		this.delegateDispatcher.mergeUserState(merge.remote.userState(), merge.join)
+			.thenCombine(this.aliveGate.whenDecided(merge.remote.nodes()), (merged, decided) -> merged)
+			.thenAccept(merge.handled::complete);
 		merge.onMerged.accept(new PushPull.MergeResult(merge.livenessDiffers, merge.foundNewMembers, merge.onlySelf,
-				() -> merged.getAsBoolean() && decided.getAsBoolean()));
+				!merge.remote.searching() && merge.remote.userState().length > 0, merge.handled));
 		this.merges.remove();
 		if (isMerging()) {
 			this.context.runtime().execute(() -> startMerge(this.merges.element()));
@@ -222,6 +227,17 @@ public final class StateMerger {
 		return members;
 	}
 
+	/** Reports that the application's merge delegate has rejected a state. */
+	static final class VetoException extends IOException {
+
+		private static final long serialVersionUID = 1L;
+
+		VetoException(String message) {
+			super(message);
+		}
+
+	}
+
 	/** One state, and what its merge has found so far. */
 	private static final class Merge {
 
@@ -232,6 +248,8 @@ public final class StateMerger {
 		private final boolean join;
 
 		private final Consumer<PushPull.MergeResult> onMerged;
+
+		private final CompletableFuture<Boolean> handled = new CompletableFuture<>();
 
 		/** Whether this member learns of its first peers from this state. */
 		private boolean firstJoin;

@@ -7,14 +7,14 @@ import java.util.stream.Collectors;
 import io.membership.gossip.Diagnosis;
 
 /**
- * Thrown if startup requires other members but reached too few, or was interrupted while
- * waiting for them.
+ * Thrown if a starting member was refused, lacks the cluster's state, has reached too few
+ * members, or was interrupted while it waited for them.
  */
 public final class MembershipJoinException extends RuntimeException {
 
 	private final String action;
 
-	private MembershipJoinException(String message, String action) {
+	MembershipJoinException(String message, String action) {
 		super(message);
 		this.action = action;
 	}

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 
 import io.membership.ConfigException;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.sync.Arrival;
 import io.membership.internal.runtime.Futures;
 import io.membership.spring.internal.LocalNode;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +23,6 @@ import org.slf4j.LoggerFactory;
  * they have stopped, so that requests and tasks in progress can use the cluster.
  */
 public final class MembershipTransportLifecycle extends MembershipLifecycle {
-
-	/** Limits the wait for seeds, seed providers and the members of a snapshot. */
-	private static final Duration FIRST_JOIN_ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
-
-	private static final Duration MERGE_TIMEOUT = Duration.ofMinutes(1);
 
 	/** Limits the wait, because the phase must end in any case. */
 	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
@@ -76,8 +72,9 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	 * @throws MembershipStartException if the address or port cannot be bound
 	 * @throws ConfigException if a file that the member needs cannot be read, or a
 	 * library is missing
-	 * @throws MembershipJoinException if too few members were reached in time and
-	 * fail-fast is enabled, or if the wait was interrupted
+	 * @throws MembershipJoinException if the seeds refuse the member, their state cannot
+	 * be fetched, too few members were reached in time and fail-fast is enabled, or the
+	 * wait was interrupted
 	 */
 	@Override
 	public void start() {
@@ -101,22 +98,11 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		if (config.seeds().provider() instanceof JoinDiscovery discovery) {
 			discovery.announce(config.name(), this.node.memberlist().localMember().address());
 		}
-		try {
-			awaitJoin();
-			// The member list of a large cluster is merged in slices. Wait for the rest,
-			// or the application would start with a partial list. The list has already
-			// arrived, so only a lack of CPU time can prolong this wait.
-			JoinWait.await(() -> !this.node.memberlist().isJoiningLargeCluster(), MERGE_TIMEOUT);
-			if (!Duration.ZERO.equals(this.joinTimeout)) {
-				this.node.memberlist().whenPendingJoinsHandled().get();
-			}
-		}
-		catch (ExecutionException ex) {
-			logger.debug("The member stopped before its delegates had handled the join", ex);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw MembershipJoinException.interrupted();
+		if (!Duration.ZERO.equals(this.joinTimeout)) {
+			CompletableFuture<?> members = whenEnoughMembersOrTimeout();
+			StartupWait.await(this.node.memberlist().onArrival(Arrival::whenAttempted));
+			StartupWait.await(members);
+			checkMemberCount();
 		}
 	}
 
@@ -150,32 +136,33 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		return this.started || this.node.memberlist().isRunning();
 	}
 
-	/** Waits without a timeout, for the reason given in {@link JoinWait}. */
-	private List<Diagnosis.Finding> awaitDiagnosisFindings() throws InterruptedException {
-		try {
-			return this.node.memberlist().diagnose().get().findings();
-		}
-		catch (ExecutionException ex) {
-			// The member was stopped in the meantime.
-			return List.of();
-		}
+	private boolean waitsForMembers() {
+		return this.joinTimeout != null
+				&& (this.failFast || this.minMembers > 2 || !this.node.memberlist().config().seeds().isEmpty());
 	}
 
-	private void awaitJoin() throws InterruptedException {
-		if (this.joinTimeout == null) {
-			JoinWait.await(() -> !this.node.memberlist().isJoining(), FIRST_JOIN_ATTEMPT_TIMEOUT);
-			return;
+	private CompletableFuture<?> whenEnoughMembersOrTimeout() {
+		if (this.joinTimeout == null || !waitsForMembers()) {
+			return CompletableFuture.completedFuture(null);
 		}
-		boolean expectsOthers = this.failFast || this.minMembers > 2
-				|| !this.node.memberlist().config().seeds().isEmpty();
-		if (this.joinTimeout.isZero() || !expectsOthers
-				|| JoinWait.await(() -> this.node.memberCounts().present() >= this.minMembers, this.joinTimeout)) {
-			return;
-		}
+		// A refusal ends the wait early, even if it comes after the first attempt.
+		CompletableFuture<?> present = this.node.memberlist()
+			.onArrival((arrival) -> CompletableFuture.anyOf(arrival.whenPresent(this.minMembers),
+					arrival.whenDecided().thenCompose((state) -> new CompletableFuture<>())));
+		return Futures.withTimeout(present, this.joinTimeout)
+			.exceptionallyCompose((failure) -> (failure instanceof TimeoutException)
+					? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(failure));
+	}
+
+	private void checkMemberCount() {
 		int present = this.node.memberCounts().present();
+		if (this.joinTimeout == null || !waitsForMembers() || present >= this.minMembers) {
+			return;
+		}
 		if (this.failFast) {
+			Diagnosis diagnosis = StartupWait.await(this.node.memberlist().diagnose());
 			throw MembershipJoinException.tooFewMembers(present, this.minMembers, this.joinTimeout,
-					awaitDiagnosisFindings());
+					(diagnosis != null) ? diagnosis.findings() : List.of());
 		}
 		logger.warn("{} within membership.wait-for-join={}, continuing {}",
 				MembershipJoinException.describeShortfall(present, this.minMembers), this.joinTimeout,

@@ -291,7 +291,7 @@ final class CatchUp {
 		}
 		this.runtime.schedule(POLL_NANOS, () -> pollUntilFinished(polled, since, timeoutNanos));
 		long now = this.runtime.nanoTime();
-		boolean waitsForJoin = this.host.isJoining() && now - since < timeoutNanos / 2;
+		boolean waitsForJoin = !this.host.arrival().state().isEstablished();
 		// A slow local state must not look like a silent peer, or each further transfer
 		// would add a snapshot to the work that is pending.
 		if (this.localWorkPending.getAsBoolean()) {
@@ -313,7 +313,7 @@ final class CatchUp {
 		}
 		// While joining, wait for the member list before asking. The state could
 		// otherwise reject the entries of members that are not known yet.
-		else if (now - this.nextRequestAtNanos >= 0 && (!waitsForJoin || this.host.hasJoined())) {
+		else if (now - this.nextRequestAtNanos >= 0 && !waitsForJoin) {
 			requestFromNextPeer(now);
 		}
 	}

@@ -96,14 +96,23 @@ public final class SimulatedMember {
 
 	static SimulatedMember createSerfMember(SimulatedCluster world, InetSocketAddress address, ClusterConfig config) {
 		return new SimulatedMember(world, config.memberlist().name(), address,
-				(member) -> new SerfProcess(InternalCluster.create(config, world.transportFactory()),
-						member::onSerfEvent));
+				(member) -> new SerfProcess(InternalCluster.create(
+						(config.snapshot().path() != null) ? config
+								: config.withMemberlist(SimulatedMember::withoutGraceIfSeedless),
+						world.transportFactory()), member::onSerfEvent));
 	}
 
 	static SimulatedMember createMemberlistMember(SimulatedCluster world, InetSocketAddress address,
 			MemberlistConfig config, Delegates delegates) {
-		return new SimulatedMember(world, config.name(), address, (member) -> new MemberlistProcess(
-				InternalMemberlist.create(config, member.withRecording(delegates), world.transportFactory())));
+		return new SimulatedMember(world, config.name(), address, (member) -> new MemberlistProcess(InternalMemberlist
+			.create(withoutGraceIfSeedless(config), member.withRecording(delegates), world.transportFactory())));
+	}
+
+	/**
+	 * A test joins a member without seeds itself, so the member need not wait for one.
+	 */
+	private static MemberlistConfig withoutGraceIfSeedless(MemberlistConfig config) {
+		return config.seeds().isEmpty() ? config.withSeeds((seeds) -> seeds.withGrace(Duration.ZERO)) : config;
 	}
 
 	private void onSerfEvent(SerfEvent event) {
