@@ -73,7 +73,7 @@ public final class MemberlistFixture {
 		given(memberlist.runtime()).willReturn(runtime);
 		given(memberlist.runningListeners()).willReturn(new RunningListeners());
 		given(memberlist.config()).willReturn(config);
-		given(memberlist.whenPendingJoinsHandled()).willAnswer((call) -> CompletableFuture.completedFuture(true));
+		given(memberlist.onArrival(any())).willAnswer((call) -> CompletableFuture.completedFuture(true));
 		given(memberlist.name()).willReturn(config.name());
 		given(memberlist.keyring()).willReturn(config.encryption().keyring());
 		given(memberlist.isEncrypted()).willReturn(config.isEncrypted());
