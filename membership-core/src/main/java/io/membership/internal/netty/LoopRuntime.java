@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.random.RandomGenerator;
 
+import io.membership.internal.runtime.Cancellable;
 import io.membership.internal.runtime.NodeRuntime;
 import io.netty.channel.EventLoop;
 
@@ -80,13 +81,13 @@ final class LoopRuntime implements NodeRuntime {
 	}
 
 	@Override
-	public void schedule(long delayNanos, Runnable task) {
+	public Cancellable schedule(long delayNanos, Runnable task) {
 		if (inEventLoop()) {
-			this.timers.schedule(delayNanos, task);
-			return;
+			return this.timers.schedule(delayNanos, task);
 		}
-		long deadline = TimerQueue.deadlineAfter(delayNanos);
-		execute(() -> this.timers.scheduleAt(deadline, task));
+		TimerQueue.Timer timer = new TimerQueue.Timer(delayNanos, task);
+		execute(() -> this.timers.add(timer));
+		return timer;
 	}
 
 	@Override

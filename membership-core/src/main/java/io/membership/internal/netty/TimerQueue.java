@@ -5,6 +5,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.membership.internal.runtime.Cancellable;
 import io.netty.util.concurrent.EventExecutor;
 import org.jspecify.annotations.Nullable;
 
@@ -70,22 +71,18 @@ final class TimerQueue {
 	 * @return a handle for canceling it
 	 */
 	Timer schedule(long delayNanos, Runnable task) {
-		return scheduleAt(deadlineAfter(delayNanos), task);
+		Timer timer = new Timer(delayNanos, task);
+		add(timer);
+		return timer;
 	}
 
-	/** The deadline of a delay that starts now. May be called on any thread. */
-	static long deadlineAfter(long delayNanos) {
-		return System.nanoTime() + Math.min(Math.max(0, delayNanos), MAX_DELAY_NANOS);
-	}
-
-	Timer scheduleAt(long deadline, Runnable task) {
-		Timer timer = new Timer(deadline, this.nextSequence++, task);
+	void add(Timer timer) {
+		timer.sequence = this.nextSequence++;
 		if (!this.closed) {
 			purgeCanceledTimers();
 			this.timers.add(timer);
 			scheduleWakeup();
 		}
-		return timer;
 	}
 
 	/**
@@ -192,22 +189,23 @@ final class TimerQueue {
 		}
 	}
 
-	static final class Timer implements Comparable<Timer> {
+	static final class Timer implements Cancellable, Comparable<Timer> {
 
 		private final long deadlineNanos;
 
-		private final long sequence;
+		private long sequence;
 
 		private @Nullable Runnable task;
 
-		private Timer(long deadlineNanos, long sequence, Runnable task) {
-			this.deadlineNanos = deadlineNanos;
-			this.sequence = sequence;
+		/** Starts the delay. May be called on any thread. */
+		Timer(long delayNanos, Runnable task) {
+			this.deadlineNanos = System.nanoTime() + Math.min(Math.max(0, delayNanos), MAX_DELAY_NANOS);
 			this.task = task;
 		}
 
 		/** Releases the task. The entry stays queued until its deadline or a purge. */
-		void cancel() {
+		@Override
+		public void cancel() {
 			this.task = null;
 		}
 

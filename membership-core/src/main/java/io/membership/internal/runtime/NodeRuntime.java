@@ -15,8 +15,7 @@ import java.util.random.RandomGenerator;
  * <p>
  * All protocol state of a member is owned by its event loop. {@link #execute} and
  * {@link #schedule} may be called from any thread; the other methods that act on the loop
- * document their threading. Timers cannot be canceled: the caller keeps a token and
- * ignores a stale firing.
+ * document their threading.
  */
 public interface NodeRuntime {
 
@@ -65,8 +64,9 @@ public interface NodeRuntime {
 	 * @param delayNanos the delay in nanoseconds; zero or negative means as soon as
 	 * possible
 	 * @param task the task
+	 * @return a handle for canceling the task
 	 */
-	void schedule(long delayNanos, Runnable task);
+	Cancellable schedule(long delayNanos, Runnable task);
 
 	/**
 	 * Does work that grows with the cluster in slices, between which the event loop

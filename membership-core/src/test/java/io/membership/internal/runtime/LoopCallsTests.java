@@ -249,8 +249,9 @@ class LoopCallsTests {
 		}
 
 		@Override
-		public void schedule(long delayNanos, Runnable task) {
+		public Cancellable schedule(long delayNanos, Runnable task) {
 			this.timers.add(task);
+			return () -> this.timers.remove(task);
 		}
 
 		@Override

@@ -111,16 +111,18 @@ public final class ManualRuntime implements NodeRuntime {
 	}
 
 	@Override
-	public void schedule(long delayNanos, Runnable task) {
+	public Cancellable schedule(long delayNanos, Runnable task) {
 		if (this.closed) {
-			return;
+			return Cancellable.NONE;
 		}
 		if (delayNanos <= 0) {
-			this.loop.add(task);
+			Runnable entry = task::run;
+			this.loop.add(entry);
+			return () -> this.loop.remove(entry);
 		}
-		else {
-			this.timers.add(new Timer(this.elapsed + delayNanos, this.order++, task));
-		}
+		Timer timer = new Timer(this.elapsed + delayNanos, this.order++, task);
+		this.timers.add(timer);
+		return () -> this.timers.remove(timer);
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.runtime.Cancellable;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
@@ -82,9 +83,9 @@ public final class PauseDetector {
 	}
 
 	/** Runs a task on the event loop after a delay, and checks how late it runs. */
-	public void schedule(long delayNanos, Runnable task) {
+	public Cancellable schedule(long delayNanos, Runnable task) {
 		long due = this.runtime.nanoTime() + Math.max(0, delayNanos);
-		this.runtime.schedule(delayNanos, () -> {
+		return this.runtime.schedule(delayNanos, () -> {
 			recordPauseIfLate(due);
 			task.run();
 		});

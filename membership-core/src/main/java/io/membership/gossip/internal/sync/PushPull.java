@@ -18,12 +18,14 @@ import io.membership.gossip.internal.rules.Formulas;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.internal.runtime.Cancellable;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireDrop;
 import io.membership.internal.wire.WireException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -122,7 +124,7 @@ public final class PushPull {
 
 	private final RateLimit randomExchangeLimit = new RateLimit(Duration.ofSeconds(1));
 
-	private long followUpGeneration;
+	private @Nullable Cancellable followUpTimer;
 
 	private final RateLimit targetedExchangeLimit = new RateLimit(Duration.ofSeconds(1));
 
@@ -182,15 +184,22 @@ public final class PushPull {
 	 * the peer may be new or gone itself, so another one is asked.
 	 */
 	void scheduleFollowUpExchange() {
-		scheduleFollowUpExchange(++this.followUpGeneration, FOLLOW_UP_ATTEMPTS);
+		scheduleFollowUpExchange(FOLLOW_UP_ATTEMPTS);
 	}
 
-	private void scheduleFollowUpExchange(long join, int attempts) {
+	private void scheduleFollowUpExchange(int attempts) {
 		long delay = FOLLOW_UP_DELAY_NANOS + this.context.runtime().random().nextLong(FOLLOW_UP_DELAY_NANOS);
-		this.context.pauseDetector().schedule(delay, () -> {
-			if (join == this.followUpGeneration && attempts > 0) {
-				exchangeWithRandomMembers(1, () -> scheduleFollowUpExchange(join, attempts - 1));
-			}
+		if (this.followUpTimer != null) {
+			this.followUpTimer.cancel();
+		}
+		this.followUpTimer = this.context.pauseDetector().schedule(delay, () -> {
+			this.followUpTimer = null;
+			exchangeWithRandomMembers(1, () -> {
+				// A join in the meantime has scheduled its own follow-up.
+				if (attempts > 1 && this.followUpTimer == null) {
+					scheduleFollowUpExchange(attempts - 1);
+				}
+			});
 		});
 	}
 

@@ -21,6 +21,7 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.internal.runtime.Cancellable;
 import io.membership.internal.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -120,8 +121,8 @@ public final class Reconnector {
 	/** The addresses to which the seeds last resolved. */
 	private Set<InetSocketAddress> seedAddresses = Set.of();
 
-	/** Identifies the timer of the next round; {@code null} during a round. */
-	private @Nullable Object seedTimerToken;
+	/** The timer of the next round; {@code null} during a round. */
+	private @Nullable Cancellable seedTimer;
 
 	public Reconnector(NodeContext context, MemberTable table, OpenJoins openJoins, SeedSource seeds, Joiner joiner,
 			LostMembers lostMembers, PushPull pushPull, @Nullable FirstJoinListener firstJoinListener) {
@@ -309,13 +310,12 @@ public final class Reconnector {
 	}
 
 	private void scheduleSeedRound(long wait) {
-		Object planned = new Object();
-		this.seedTimerToken = planned;
-		this.context.pauseDetector().schedule(wait, () -> {
-			if (this.seedTimerToken == planned) {
-				this.seedTimerToken = null;
-				runSeedRound();
-			}
+		if (this.seedTimer != null) {
+			this.seedTimer.cancel();
+		}
+		this.seedTimer = this.context.pauseDetector().schedule(wait, () -> {
+			this.seedTimer = null;
+			runSeedRound();
 		});
 	}
 
@@ -323,7 +323,7 @@ public final class Reconnector {
 		// When the last live seed is gone, reschedule the pending round with the shorter
 		// interval. A restarted seed may not remember this member, and could otherwise
 		// stay alone until the next regular round.
-		if (this.seedAddresses.contains(address) && hasNoLiveSeed() && this.joined && this.seedTimerToken != null) {
+		if (this.seedAddresses.contains(address) && hasNoLiveSeed() && this.joined && this.seedTimer != null) {
 			scheduleNextSeedRound();
 		}
 	}
@@ -389,7 +389,7 @@ public final class Reconnector {
 			// another cluster, so it is joined only if the seeds lead to it. Check them
 			// now, or a seed that restarted under a new name would have to wait for the
 			// next seed round.
-			if (attempt.foundReusedAddress() && this.seedTimerToken != null) {
+			if (attempt.foundReusedAddress() && this.seedTimer != null) {
 				scheduleSeedRound(0);
 			}
 		}).addMembers(targets.entrySet()).finishAddingTargets();

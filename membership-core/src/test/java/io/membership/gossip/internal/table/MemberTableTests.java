@@ -20,6 +20,7 @@ import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.context.NodeContext;
+import io.membership.internal.runtime.Cancellable;
 import io.membership.internal.runtime.MailboxMetrics;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
@@ -332,7 +333,7 @@ class MemberTableTests {
 		}
 
 		@Override
-		public void schedule(long delayNanos, Runnable task) {
+		public Cancellable schedule(long delayNanos, Runnable task) {
 			throw new UnsupportedOperationException();
 		}
 

@@ -5,13 +5,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
+import io.membership.internal.runtime.Cancellable;
 import io.membership.internal.runtime.NodeRuntime;
+import org.jspecify.annotations.Nullable;
 
 /*
  * As long as a node is awake, its events happen at the instant they are due. A node that is
@@ -159,12 +163,14 @@ final class SimulatedNode implements NodeRuntime {
 	}
 
 	@Override
-	public void schedule(long delayNanos, Runnable task) {
+	public Cancellable schedule(long delayNanos, Runnable task) {
+		AtomicReference<@Nullable Runnable> pending = new AtomicReference<>(task);
 		if (!this.dead) {
 			long delay = (this.clockSpeed != 1) ? (long) Math.ceil(delayNanos / this.clockSpeed) : delayNanos;
-			this.timeline.schedule(this.timeline.timeAfter(delay), Timeline.TIMER_PHASE,
-					new NodeEvent.TaskEvent(this, NodeEvent.Kind.TIMER, task));
+			this.timeline.schedule(this.timeline.timeAfter(delay), Timeline.TIMER_PHASE, new NodeEvent.TaskEvent(this,
+					NodeEvent.Kind.TIMER, () -> Optional.ofNullable(pending.getAndSet(null)).ifPresent(Runnable::run)));
 		}
+		return () -> pending.set(null);
 	}
 
 	@Override
