@@ -40,8 +40,9 @@ public record Diagnosis(List<Finding> findings, Self self, List<Seed> seeds, Lis
 	 * @param advertised the address advertised to other members
 	 * @param reason why the member advertises this address
 	 * @param members number of present members that it knows, itself included
+	 * @param arrival whether it has found its cluster
 	 */
-	public record Self(String name, String bound, String advertised, String reason, int members) {
+	public record Self(String name, String bound, String advertised, String reason, int members, ArrivalState arrival) {
 
 	}
 

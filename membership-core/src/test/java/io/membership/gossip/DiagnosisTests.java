@@ -51,6 +51,7 @@ class DiagnosisTests {
 		assertThat(diagnosis.self().advertised()).isEqualTo("10.0.0.2:7946");
 		assertThat(diagnosis.self().reason()).isEqualTo("bind-address");
 		assertThat(diagnosis.self().members()).isEqualTo(2);
+		assertThat(diagnosis.self().arrival()).isEqualTo(ArrivalState.FOUND);
 		assertThat(diagnosis.seeds()).singleElement().satisfies((seed) -> {
 			assertThat(seed.seed()).isEqualTo("10.0.0.1:7946");
 			Diagnosis.Target target = seed.targets().get(0);
@@ -84,6 +85,18 @@ class DiagnosisTests {
 		peer.tell(a, peer.alive(1));
 		this.cluster.advance(Duration.ofSeconds(2));
 		assertThat(a.memberlist().gossipMember("b")).isPresent();
+	}
+
+	@Test
+	void aRefusalIsShownAndIsNotReportedAgainAfterThirtySeconds() {
+		this.cluster.start("a");
+		SimulatedMember b = this.cluster.startMemberlist("b",
+				(config) -> seeds("10.0.0.1:7946").apply(config).withLabel("other"));
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(this.log.messagesAt(Level.WARN)).noneMatch((line) -> line.contains("has reached no other member"));
+		Diagnosis diagnosis = diagnose(b);
+		assertThat(diagnosis.self().arrival()).isEqualTo(ArrivalState.REFUSED);
+		assertThat(diagnosis.findings().get(0).toString()).contains("membership.cluster-name");
 	}
 
 	@Test

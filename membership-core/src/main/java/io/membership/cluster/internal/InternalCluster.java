@@ -75,6 +75,13 @@ public interface InternalCluster extends Cluster, InternalMembership {
 	 */
 	PendingQuery query(QueryRequest request, QueryListener listener, @Nullable Set<String> awaitedMembers);
 
+	/**
+	 * Registers an action for whenever this member loses its name, regains it, or starts.
+	 * @param action runs off the event loop, in no particular order, so it must read
+	 * {@link #state()}. An exception stops the member
+	 */
+	void whenNameLostOrHeld(Runnable action);
+
 	ClusterMetrics metrics();
 
 	/**

@@ -1,7 +1,10 @@
 package io.membership.cluster.internal.base;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 import io.membership.cluster.LifecycleState;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +13,13 @@ import org.jspecify.annotations.Nullable;
 public final class Lifecycle {
 
 	private final AtomicReference<@Nullable LifecycleState> state = new AtomicReference<>(LifecycleState.NEW);
+
+	private final List<Consumer<LifecycleState>> listeners = new CopyOnWriteArrayList<>();
+
+	/** Adds a listener that {@link #tryTransition} calls with each new state. */
+	public void addTransitionListener(Consumer<LifecycleState> listener) {
+		this.listeners.add(listener);
+	}
 
 	public LifecycleState state() {
 		return Objects.requireNonNull(this.state.get());
@@ -25,7 +35,11 @@ public final class Lifecycle {
 	 * @return whether the member was in the first state
 	 */
 	public boolean tryTransition(LifecycleState from, LifecycleState to) {
-		return this.state.compareAndSet(from, to);
+		if (!this.state.compareAndSet(from, to)) {
+			return false;
+		}
+		this.listeners.forEach((listener) -> listener.accept(to));
+		return true;
 	}
 
 	/** Prepares a restart. The member must not be running. */

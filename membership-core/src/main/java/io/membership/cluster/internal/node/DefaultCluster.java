@@ -267,6 +267,15 @@ public final class DefaultCluster implements InternalCluster {
 	}
 
 	@Override
+	public void whenNameLostOrHeld(Runnable action) {
+		this.core.persistentParts().lifecycle().addTransitionListener((state) -> {
+			if (state == LifecycleState.NAME_LOST || state == LifecycleState.ALIVE) {
+				runtime().blockingExecutor().execute(action);
+			}
+		});
+	}
+
+	@Override
 	public NodeRuntime runtime() {
 		return context().runtime();
 	}

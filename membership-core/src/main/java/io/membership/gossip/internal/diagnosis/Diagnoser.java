@@ -18,6 +18,7 @@ import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.state.Reachability;
+import io.membership.gossip.internal.sync.Arrival;
 import io.membership.gossip.internal.sync.Joiner;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.gossip.internal.table.MemberTable;
@@ -53,6 +54,8 @@ public final class Diagnoser {
 
 	private final Joiner joiner;
 
+	private final Arrival arrival;
+
 	private final SeedCheck.Dependencies seedCheckDependencies;
 
 	/**
@@ -64,8 +67,8 @@ public final class Diagnoser {
 	private final List<Consumer<Diagnosis>> pendingCallbacks = new ArrayList<>();
 
 	public Diagnoser(NodeContext context, LocalAddress localAddress, MemberTable table, LocalMember self,
-			Reachability reachability, SeedSource seeds, Joiner joiner, SeedCheck.Dependencies seedCheckDependencies,
-			BooleanSupplier withdrawn) {
+			Reachability reachability, SeedSource seeds, Joiner joiner, Arrival arrival,
+			SeedCheck.Dependencies seedCheckDependencies, BooleanSupplier withdrawn) {
 		this.context = context;
 		this.localAddress = localAddress;
 		this.table = table;
@@ -73,6 +76,7 @@ public final class Diagnoser {
 		this.reachability = reachability;
 		this.seeds = seeds;
 		this.joiner = joiner;
+		this.arrival = arrival;
 		this.seedCheckDependencies = seedCheckDependencies;
 		this.withdrawn = withdrawn;
 	}
@@ -84,7 +88,7 @@ public final class Diagnoser {
 	public void start() {
 		if (!this.seeds.isEmpty()) {
 			this.context.pauseDetector().schedule(JOIN_WARNING_DELAY.toNanos(), () -> {
-				if (isAlone() && !hasKnownPeers()) {
+				if (hasStartedAlone()) {
 					diagnose(this::warnIfStillAlone);
 				}
 			});
@@ -150,8 +154,9 @@ public final class Diagnoser {
 		return this.table.clusterSize() <= 1 && !this.self.isLeaving();
 	}
 
-	private boolean hasKnownPeers() {
-		return this.table.size() > 1;
+	/** The arrival itself reports a refusal, and a state that does not arrive. */
+	private boolean hasStartedAlone() {
+		return this.arrival.state().isEstablished() && isAlone() && this.table.size() <= 1;
 	}
 
 	private Diagnosis buildDiagnosis(List<SeedCheck.Seed> checked) {
@@ -159,7 +164,7 @@ public final class Diagnoser {
 		MemberlistMetrics metrics = this.context.metrics();
 		Diagnosis.Self self = new Diagnosis.Self(config.name(), Addresses.format(this.localAddress.bound()),
 				Addresses.format(this.localAddress.advertised()), this.localAddress.choiceReason(),
-				this.table.clusterSize());
+				this.table.clusterSize(), this.arrival.state());
 		Diagnosis.Condition condition = new Diagnosis.Condition(this.context.runtime().wallClock(),
 				metrics.healthScore(), metrics.count(Counter.STALLS), Duration.ofNanos(metrics.maxStallNanos()));
 		Findings findings = new Findings(this.context, this.localAddress, this.table, this.joiner, isAlone());
@@ -188,10 +193,9 @@ public final class Diagnoser {
 
 	/** Stays silent for a member that is meant to be the first of its cluster. */
 	private void warnIfStillAlone(Diagnosis diagnosis) {
-		if (!isAlone() || hasKnownPeers()
-				|| diagnosis.findings()
-					.stream()
-					.anyMatch((finding) -> finding.problem().equals(Findings.ALL_SEEDS_ARE_SELF.problem()))) {
+		if (!hasStartedAlone() || diagnosis.findings()
+			.stream()
+			.anyMatch((finding) -> finding.problem().equals(Findings.ALL_SEEDS_ARE_SELF.problem()))) {
 			return;
 		}
 		logger.warn("Member {} has reached no other member within {} s. It advertises the address {} ({}).{}",

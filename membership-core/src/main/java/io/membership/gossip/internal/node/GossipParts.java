@@ -260,8 +260,8 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				this.pushPull, layer);
 		this.arrival = new Arrival(this.context, this.table, this.reconnector, this.joiner, evidence);
 		this.diagnoser = new Diagnoser(this.context, localAddress, this.table, this.self, reachability, seeds,
-				this.joiner, new SeedCheck.Dependencies(resolver, this.pinger, this.streams, this.pushPull),
-				transport::isDetached);
+				this.joiner, this.arrival,
+				new SeedCheck.Dependencies(resolver, this.pinger, this.streams, this.pushPull), transport::isDetached);
 
 		// Build the parts that probe, gossip and receive.
 		IndirectPinger indirectPinger = new IndirectPinger(this.context, this.table, this.pinger, this.sender,
