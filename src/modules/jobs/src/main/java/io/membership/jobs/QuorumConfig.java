@@ -10,9 +10,9 @@ import io.membership.internal.SettingRules;
  *
  * @param size number of members that must be reachable, including this one. With 1, each
  * side of a partition runs every job; with a majority, at most one side does
- * @param grace how long a member waits before it acts on a lack of contact: for its seeds
- * at startup, before it takes over the jobs of a member that has stopped responding,
- * before it gives up its quorum, and before it resumes after it has lost its quorum
+ * @param grace how long a member waits before it acts on a lack of contact: before it
+ * takes over the jobs of a member that has stopped responding, before it gives up its
+ * quorum, and before it resumes after it has lost its quorum
  * @since 0.1.0
  */
 public record QuorumConfig(int size, Duration grace) {

@@ -2,6 +2,7 @@ package io.membership.jobs;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -18,6 +19,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,23 +63,80 @@ class JobTests {
 	}
 
 	@Test
-	void aMemberThatRestartsWhileItsOnlyPeerIsDownRunsTheJobsAfterTheGracePeriodAndWarns() {
+	void aMemberThatRestartsWhileItsOnlyPeerIsDownRunsTheJobsAfterTheGracePeriod() {
 		List<String> seeds = List.of("10.0.0.1:7946", "10.0.0.2:7946");
 		SimulatedMember a = add("a", seeds);
 		SimulatedMember b = add("b", seeds);
-		awaitOwners(this.cluster.members(), 5);
+		awaitOwners(this.cluster.members(), 15);
 		b.stop();
 		a.stop();
+		a.start();
+		register(a);
+		this.cluster.advance(Duration.ofSeconds(9));
+		assertThat(KEYS).allSatisfy((key) -> assertThat(runners(key)).isEmpty());
+		awaitOwners(List.of(a), 2);
+	}
+
+	@Test
+	void newcomersThatFindOnlyEachOtherRunNoJobsUntilTheyHaveFoundTheCluster() {
+		start(1, 1);
+		List<String> seeds = List.of("10.0.0.1:7946", "10.0.0.2:7946", "10.0.0.3:7946");
+		this.cluster.partition(add("a", seeds), add("b", seeds));
+		watch(8);
+		assertThat(this.cluster.member("a").alive()).contains("b");
+		this.cluster.heal();
+		watch(10);
+		assertThat(KEYS).flatMap(this::runners).containsAll(this.cluster.members());
+	}
+
+	@Test
+	void aMemberThatItsSeedRefusesRunsNoJobsAndOwnsNoKeys() {
+		start(1, 1);
+		List<String> seeds = List.of(this.cluster.member(1).joinAddress());
+		SimulatedMember refused = this.cluster.start("refused", (config) -> config
+			.withMemberlist((gossip) -> gossip.withLabel("other").withSeeds((join) -> join.withAddresses(seeds))));
+		register(refused);
+		watch(90);
+		assertThat(this.coordinations.of(refused).owners().owner("key")).isEmpty();
+	}
+
+	/** A simulated member with a snapshot has a grace period even without seeds. */
+	@Test
+	void aRestartedSeedWithoutSeedsRepeatsNoJob(@TempDir Path folder) {
+		start(1, 1);
+		SimulatedMember seed = this.cluster.member(1);
+		add("other");
+		watch(5);
+		seed.stop();
+		watch(120);
+		SimulatedMember restarted = this.cluster
+			.create("restarted", seed.address(),
+					(config) -> config.withSnapshot((snapshot) -> snapshot.withPath(folder.resolve("snapshot"))))
+			.start();
+		register(restarted);
+		watch(20);
+		assertThat(KEYS).flatMap(this::runners).contains(restarted);
+	}
+
+	@Test
+	void aNewMemberOwnsKeysWithoutWaitingForItsNextPoll() {
+		start(1, 1);
+		SimulatedMember added = add("new", List.of(this.cluster.member(1).joinAddress()));
+		this.cluster.advance(Coordination.POLL_INTERVAL.dividedBy(2));
+		assertThat(this.coordinations.of(added).owners().owner("key")).isPresent();
+	}
+
+	@Test
+	void theLogOfAPausedMemberMentionsNoQuorumIfNoneIsSet() {
+		start(2, 1);
 		try (RecordedLog log = new RecordedLog(Poller.class.getName())) {
-			a.start();
-			register(a);
-			this.cluster.advance(Duration.ofSeconds(9));
-			assertThat(KEYS).allSatisfy((key) -> assertThat(runners(key)).isEmpty());
-			awaitOwners(List.of(a), 2);
-			this.cluster.advance(MINUTE.multipliedBy(5));
+			this.cluster.member(1).pause(Duration.ofSeconds(6));
+			this.cluster.advance(MINUTE);
 			assertThat(log.messagesAt(Level.WARN)).singleElement()
 				.asString()
-				.contains("no other member through its seeds");
+				.contains("paused")
+				.doesNotContain("quorum");
+			assertThat(log.messagesAt(Level.INFO)).singleElement().asString().doesNotContain("quorum");
 		}
 	}
 
@@ -183,7 +242,7 @@ class JobTests {
 	void theOnlySeedIsFoundBeforeItRunsJobsHoweverLongItWasDown(long seed) {
 		this.cluster = SimulatedCluster.of(0).seed(seed).start();
 		List.of("a", "b", "c").forEach((name) -> add(name, List.of("10.0.0.1:7946")));
-		awaitOwners(this.cluster.members(), 5);
+		awaitOwners(this.cluster.members(), 15);
 		SimulatedMember a = this.cluster.member("a");
 		a.stop();
 		this.cluster.advance(MINUTE.multipliedBy(15));

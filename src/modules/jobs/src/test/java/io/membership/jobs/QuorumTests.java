@@ -163,7 +163,7 @@ class QuorumTests {
 			coordination.start();
 			cluster.advance(MINUTE.plusSeconds(5));
 			assertThat(log.messagesAt(Level.WARN))
-				.containsExactly("This member has had no quorum since startup: it is waiting for job records from ["
+				.containsExactly("This member runs no jobs yet: it is waiting for job records from ["
 						+ cluster.member(2).name() + "]");
 		}
 	}

@@ -89,6 +89,7 @@ class OnOwnerTests {
 			List<JobDescriptor> expected = List
 				.of(new JobDescriptor("billing", owners.isOwner("billing") ? "one" : "two"));
 			await("the owner in both endpoints").until(() -> jobs(one).equals(expected) && jobs(two).equals(expected));
+			await("the event of the join").until(() -> alone.heard().contains("[one, two]"));
 		}
 		int before = alone.runs();
 		await("the work of the member that is left").until(() -> alone.runs() > before);
@@ -143,14 +144,12 @@ class OnOwnerTests {
 	}
 
 	@Test
-	void theOnlyInstanceDoesNotWaitForASeedThatIsItsOwnLoopbackAddress(CapturedOutput output) {
+	void theOnlyInstanceDoesNotWaitForASeedThatIsItsOwnLoopbackAddress() {
 		int port = Ports.reserve();
 		ConfigurableApplicationContext context = this.applications.withSources(Application.class)
-			.start("one", "membership.bind-port=" + port, "membership.join=localhost:" + port,
-					"membership.quorum.grace=1h");
+			.start("one", "membership.bind-port=" + port, "membership.join=localhost:" + port);
 		await("the work").until(() -> context.getBean(Work.class).runs() > 0);
 		assertThat(context.getBean(Owners.class).isOwner("billing")).isTrue();
-		assertThat(output).doesNotContain("found no other member");
 	}
 
 	@Test

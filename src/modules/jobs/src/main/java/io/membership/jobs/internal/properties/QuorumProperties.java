@@ -11,9 +11,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param size Number of members that must be reachable, including this one. With 1, each
  * side of a network partition runs every job. Set it to a majority of a fixed number of
  * members, so that at most one side does.
- * @param grace Time that a member waits for its seeds at startup, before it takes over
- * the jobs of a member that has stopped responding, and before it gives up its quorum.
- * Raise it to ride out longer interruptions; failovers then take longer.
+ * @param grace Time that a member waits before it takes over the jobs of a member that
+ * has stopped responding, and before it gives up its quorum. Raise it to ride out longer
+ * interruptions; failovers then take longer.
  * @param readiness Whether to add the health component membershipQuorum, for the
  * readiness group. Never add it to the liveness group, because a restart does not bring
  * other members back.

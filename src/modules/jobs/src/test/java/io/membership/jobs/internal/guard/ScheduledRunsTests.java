@@ -60,6 +60,18 @@ class ScheduledRunsTests {
 	}
 
 	@Test
+	void aMemberThatKnowsNoOwnerLogsThatOnceWhileAnotherRunsTheJob(CapturedOutput output) {
+		Member owner = new Member(ON_THE_HOUR, false);
+		Member waiting = new Member(ON_THE_HOUR, false);
+		owner.ownership.held = true;
+		for (String time : List.of("10:00:00", "11:00:00", "12:00:00")) {
+			assertThat(waiting.trigger(time)).isFalse();
+			assertThat(owner.trigger(time)).isTrue();
+		}
+		assertThat(output).containsOnlyOnce("waits until the owner");
+	}
+
+	@Test
 	void aCronRunThatFallsIntoAFailoverRunsOnTheNextOwnerOnly() {
 		Member second = new Member(ON_THE_HOUR, false);
 		Member third = new Member(ON_THE_HOUR, false);
