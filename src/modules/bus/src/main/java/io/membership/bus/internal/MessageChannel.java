@@ -113,13 +113,9 @@ public final class MessageChannel {
 		this.outbox.enqueueLossMarker();
 	}
 
-	/**
-	 * Limits the time that queued messages still wait for the {@link FirstContact} to a
-	 * few seconds. Does not block.
-	 * @return completes on the event loop when no message is held any longer
-	 */
-	CompletableFuture<?> whenHeldMessagesReleased() {
-		return this.outbox.whenHeldMessagesReleased();
+	/** See {@link Outbox#whenReceiversKnown()}. */
+	CompletableFuture<?> whenReceiversKnown() {
+		return this.outbox.whenReceiversKnown();
 	}
 
 	/**

@@ -11,11 +11,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.membership.MemberStatus;
 import io.membership.channel.Channels;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.ArrivalState;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.sync.Arrival;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +29,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Passes messages from application threads to a {@link Topic} on the event loop. It
  * bounds the bytes that have not entered the topic's send buffer yet, so that a fast
- * publisher waits instead of overflowing the topic's queue. Messages are held until the
- * {@link FirstContact}. Thread-safe.
+ * publisher waits instead of overflowing the topic's queue. Messages are held while the
+ * member is alone and its {@link Arrival} is still searching, unless that would block a
+ * publisher. Thread-safe.
  * <p>
  * An early copy is the first of the two sends of a cache eviction in a transaction. Its
  * publisher must not wait, so the copy waits instead.
@@ -52,7 +57,7 @@ final class Outbox {
 
 	private final NodeRuntime runtime;
 
-	private final FirstContact firstContact;
+	private final InternalCluster cluster;
 
 	/** Counts the messages in {@link #queue}; the topic counts its own. */
 	private final BacklogCounter backlog;
@@ -87,40 +92,51 @@ final class Outbox {
 	/** The number of consecutive messages sent while no other member was reachable. */
 	private long messagesSentWhileIsolated;
 
-	/**
-	 * Whether a call of {@link #drainToTopic} is pending. Initially {@code true}, so that
-	 * nothing is sent until the {@link FirstContact} triggers the first call.
-	 */
-	private boolean draining = true;
+	private boolean holding = true;
+
+	private boolean hasAcceptedMessage;
+
+	private volatile boolean hasSeenPeer;
+
+	/** Whether a call of {@link #drainToTopic} is pending. */
+	private boolean draining;
 
 	private boolean closed;
 
 	Outbox(Cluster cluster) {
 		this.runtime = InternalCluster.of(cluster).runtime();
-		this.firstContact = new FirstContact(cluster);
+		this.cluster = InternalCluster.of(cluster);
 		this.backlog = InternalChannels.of(Channels.of(cluster)).topics().backlog();
 	}
 
 	/** Sets the topic, on the event loop and before any other task of this outbox. */
 	void open(Topic opened) {
 		this.topic = opened;
-		this.firstContact.whenSendingAllowed().thenRun(() -> runWithLock(this::drainToTopic));
-		this.firstContact.pollForContact();
+		opened.setRetaining(true);
+		InternalMemberlist memberlist = this.cluster.memberlist();
+		CompletableFuture<?> peer = memberlist.onArrival((arrival) -> arrival.whenPresent(2))
+			.thenRun(() -> this.hasSeenPeer = true);
+		// The first peers may be newcomers too, so keep the messages for the cluster.
+		CompletableFuture<?> established = memberlist
+			.onArrival((arrival) -> arrival.whenEstablished().thenRun(() -> opened.setRetaining(false)));
+		CompletableFuture.anyOf(peer, established).thenRun(() -> runWithLock(this::releaseHeldMessages));
 	}
 
-	/** Completes on the event loop when no message waits for the first contact. */
-	CompletableFuture<?> whenHeldMessagesReleased() {
+	/**
+	 * Completes when the messages so far need not wait for the cluster any longer. A peer
+	 * is not enough for that, because it may be a newcomer too. Never fails.
+	 */
+	CompletableFuture<?> whenReceiversKnown() {
 		this.lock.lock();
 		try {
-			if (this.queue.isEmpty()) {
+			if (!this.hasAcceptedMessage || this.cluster.memberlist().arrivalState().isEstablished()) {
 				return CompletableFuture.completedFuture(null);
 			}
-			this.runtime.execute(this.firstContact::shortenDeadline);
-			return this.firstContact.whenSendingAllowed().copy();
 		}
 		finally {
 			this.lock.unlock();
 		}
+		return this.cluster.memberlist().onArrival(Arrival::whenDecided).handle((state, failure) -> null);
 	}
 
 	/** Queues a message; returns {@code false} if there was no room in time. */
@@ -190,9 +206,8 @@ final class Outbox {
 		this.backlog.add(message.length);
 		this.unsentBytes += message.length + MESSAGE_OVERHEAD_BYTES;
 		this.unsentMessages++;
-		if (this.unsentBytes >= MAX_BYTES && !this.firstContact.whenSendingAllowed().isDone()) {
-			this.runtime.execute(this.firstContact::shortenDeadline);
-		}
+		this.hasAcceptedMessage = true;
+		this.holding &= this.unsentBytes < MAX_BYTES;
 		startDraining();
 	}
 
@@ -205,11 +220,8 @@ final class Outbox {
 			if (!this.closed) {
 				this.closed = true;
 				this.notFull.signalAll();
-				startDraining();
-				this.runtime.execute(() -> {
-					Objects.requireNonNull(this.topic).close();
-					this.firstContact.whenSendingAllowed().complete(null);
-				});
+				releaseHeldMessages();
+				this.runtime.execute(() -> Objects.requireNonNull(this.topic).close());
 			}
 		});
 		return this.closeCompleted;
@@ -229,8 +241,13 @@ final class Outbox {
 		this.closeCompleted.complete(null);
 	}
 
+	private void releaseHeldMessages() {
+		this.holding = false;
+		startDraining();
+	}
+
 	private void startDraining() {
-		if (!this.draining) {
+		if (!this.holding && !this.draining) {
 			this.draining = true;
 			this.runtime.execute(() -> runWithLock(this::drainToTopic));
 		}
@@ -238,7 +255,7 @@ final class Outbox {
 
 	private void drainToTopic() {
 		Topic open = Objects.requireNonNull(this.topic);
-		boolean alone = this.firstContact.isIsolated();
+		boolean alone = isIsolated();
 		while (!this.queue.isEmpty()) {
 			byte[] message = this.queue.element();
 			if (!open.send(message, () -> runWithLock(() -> onMessageSent(message)))) {
@@ -261,6 +278,18 @@ final class Outbox {
 			}
 			open.flush(() -> this.runtime.blockingExecutor().execute(() -> this.closeCompleted.complete(null)));
 		}
+	}
+
+	/** Returns whether members are expected that a message would not reach now. */
+	private boolean isIsolated() {
+		InternalMemberlist memberlist = this.cluster.memberlist();
+		if (!this.hasSeenPeer && memberlist.arrivalState() == ArrivalState.FIRST) {
+			return !memberlist.config().seeds().isEmpty();
+		}
+		return !memberlist.arrivalState().isEstablished()
+				|| (this.cluster.metrics().members(MemberStatus.FAILED) > 0 && this.cluster.allMembers()
+					.stream()
+					.noneMatch((member) -> member.isPresent() && !member.name().equals(this.cluster.name())));
 	}
 
 	private void onMessageSent(byte[] message) {

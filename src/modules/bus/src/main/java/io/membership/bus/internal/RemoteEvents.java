@@ -181,7 +181,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			send(payload, false, (message) -> AfterCommit.send(message, event.getSource()));
 		}
 		else if (event instanceof ContextClosedEvent close && close.getApplicationContext() == this.context) {
-			awaitReleaseOfHeldEvents();
+			awaitReceivers();
 		}
 	}
 
@@ -202,13 +202,13 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	}
 
 	/**
-	 * Gives queued events a few more seconds for the {@link FirstContact}. This must
-	 * happen before the lifecycles stop, because a member that has left cannot join.
+	 * Lets a member that has published events finish the search for its cluster. This
+	 * must happen before the lifecycles stop, because a member that has left cannot join.
 	 */
-	private void awaitReleaseOfHeldEvents() {
+	private void awaitReceivers() {
 		MessageChannel open = this.channel;
 		if (open != null) {
-			Futures.withTimeout(open.whenHeldMessagesReleased(), FirstContact.MAX_BLOCKING_TIME)
+			Futures.withTimeout(open.whenReceiversKnown(), this.cluster.memberlist().config().seeds().grace())
 				.exceptionally((timeout) -> null)
 				.join();
 		}

@@ -51,7 +51,7 @@ class FirstContactTests implements MessageChannel.Receiver {
 	void aJobThatEndsImmediatelyDeliversItsMessages(int millisUntilReachable, CapturedOutput output) {
 		MessageChannel channel = startJob();
 		channel.send(new byte[1]);
-		CompletableFuture<?> released = channel.whenHeldMessagesReleased();
+		CompletableFuture<?> released = channel.whenReceiversKnown();
 		this.world.advance(Duration.ofMillis(millisUntilReachable));
 		this.world.heal();
 		this.world.await(released);
@@ -63,7 +63,7 @@ class FirstContactTests implements MessageChannel.Receiver {
 	@Test
 	void messagesAreHeldForALateJoin() {
 		startJob().send(new byte[1]);
-		this.world.advance(Duration.ofSeconds(15));
+		this.world.advance(Duration.ofSeconds(8));
 		this.world.heal();
 		this.world.advance(Duration.ofSeconds(20));
 		assertThat(this.received).hasSize(3);
@@ -97,32 +97,61 @@ class FirstContactTests implements MessageChannel.Receiver {
 	}
 
 	@Test
-	void aJobThatNeverJoinsWaitsFiveSecondsAndWarns(CapturedOutput output) {
+	void aJobThatNeverJoinsWaitsForTheGracePeriodAndWarns(CapturedOutput output) {
 		MessageChannel channel = startJob();
 		channel.send(new byte[1]);
 		channel.send(new byte[1]);
 		Duration start = this.world.now();
-		this.world.await(channel.whenHeldMessagesReleased());
+		this.world.await(channel.whenReceiversKnown());
 		shutDown(channel);
-		assertThat(this.world.now().minus(start)).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(7));
+		assertThat(this.world.now().minus(start)).isBetween(Duration.ofSeconds(10), Duration.ofSeconds(12));
 		assertThat(output).containsOnlyOnce(WARNING).contains("Shutting down with 2 remote events");
 	}
 
 	@Test
 	void aJobWithoutMessagesNeitherWaitsNorWarns(CapturedOutput output) {
 		MessageChannel channel = startJob();
-		assertThat(channel.whenHeldMessagesReleased()).isDone();
+		assertThat(channel.whenReceiversKnown()).isDone();
 		shutDown(channel);
 		assertThat(output).doesNotContain(WARNING);
 	}
 
 	@Test
-	void aMemberThatStaysAloneDoesNotBlockItsPublishersForLong() {
+	void aMemberThatIsStillSearchingDoesNotBlockItsPublishers() {
 		MessageChannel channel = startJob();
 		channel.send(new byte[1024 * 1024]);
 		assertThat(channel.offer(new byte[1])).isFalse();
-		this.world.advance(Duration.ofSeconds(6));
+		this.world.advance(Duration.ofSeconds(1));
 		assertThat(channel.offer(new byte[1])).isTrue();
+		this.world.advance(Duration.ofSeconds(5));
+		this.world.heal();
+		this.world.advance(Duration.ofSeconds(20));
+		assertThat(this.received).hasSize(6);
+		assertThat(this.lost).isZero();
+	}
+
+	@Test
+	void aJobThatHasFoundOnlyAnotherNewcomerDeliversToItImmediatelyAndToTheClusterLater(CapturedOutput output) {
+		MessageChannel channel = startJob();
+		List<String> seeds = List.of(this.world.member(1).joinAddress(), this.job.joinAddress());
+		SimulatedMember newcomer = this.world.start("newcomer",
+				(config) -> config.withMemberlist((gossip) -> gossip.withSeeds((join) -> join.withAddresses(seeds))));
+		this.world.simulation().network().heal();
+		this.world.simulation().network().partition(Set.of(this.job.address(), newcomer.address()));
+		MessageChannel.open("messages", newcomer.cluster(), this).resume();
+		this.world.advance(Duration.ofSeconds(1));
+		channel.send(new byte[1]);
+		CompletableFuture<?> known = channel.whenReceiversKnown();
+		this.world.advance(Duration.ofMillis(100));
+		assertThat(this.received).hasSize(1);
+		this.world.advance(Duration.ofSeconds(6));
+		assertThat(known).isNotDone();
+		this.world.heal();
+		this.world.await(known);
+		shutDown(channel);
+		assertThat(this.received).hasSize(4);
+		assertThat(this.lost).isZero();
+		assertThat(output).doesNotContain(WARNING);
 	}
 
 	@Test

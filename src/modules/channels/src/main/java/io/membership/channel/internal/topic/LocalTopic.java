@@ -71,6 +71,8 @@ final class LocalTopic implements Topic {
 	/** Since when messages have been waiting for a receiver. */
 	private @Nullable Long blockedSinceNanos;
 
+	private boolean retaining;
+
 	LocalTopic(Peers peers, String name, Kind kind) {
 		MemoryBudget.Share memory = peers.memory.share(MemoryBudget.Use.TOPIC_SEND);
 		this.peers = peers;
@@ -119,6 +121,11 @@ final class LocalTopic implements Topic {
 	public boolean isAcknowledged() {
 		return this.stream == null
 				|| (this.queue.isEmpty() && this.stream.firstUnacknowledgedSegment() == this.buffer.end().segment());
+	}
+
+	@Override
+	public void setRetaining(boolean retaining) {
+		this.retaining = retaining;
 	}
 
 	@Override
@@ -239,7 +246,7 @@ final class LocalTopic implements Topic {
 
 	/** Removes the segments that no present, failed or future receiver needs. */
 	private void trimBuffer(SendStream sending, long now) {
-		long keep = sending.firstUnacknowledgedSegment();
+		long keep = this.retaining ? this.buffer.first().segment() : sending.firstUnacknowledgedSegment();
 		this.failedAtNanosByPeer.values().removeIf((since) -> now - since >= FAILED_PEER_RETENTION_NANOS);
 		for (Peer peer : this.failedAtNanosByPeer.keySet()) {
 			keep = Math.min(keep, sending.firstUnacknowledgedBy(peer));

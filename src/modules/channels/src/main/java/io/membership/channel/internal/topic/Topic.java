@@ -46,6 +46,12 @@ public interface Topic {
 	 */
 	boolean isAcknowledged();
 
+	/**
+	 * Sets whether acknowledged messages stay in the send buffer while it has room, for
+	 * the receivers of {@link Kind#EVENTS} that the sender has yet to find.
+	 */
+	void setRetaining(boolean retaining);
+
 	/** Returns a number that grows whenever all receivers have acknowledged more. */
 	long acknowledgedPosition();
 
