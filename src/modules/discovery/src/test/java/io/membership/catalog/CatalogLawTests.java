@@ -2,6 +2,7 @@ package io.membership.catalog;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -49,10 +50,13 @@ class CatalogLawTests {
 		}
 		assertThat(records).extracting(OwnerRecord::version).containsOnly(records.get(0).version());
 		told.forEach((update) -> merge(records.get(0), update));
-		// The first comparison may only fetch missing entries. Conflicting ones show once
-		// both records are equally complete.
+		boolean conflicting = holdConflictingEntries(records.get(0), records.get(1));
 		compare(records.get(0), records.get(1));
-		compare(records.get(0), records.get(1));
+		if (conflicting) {
+			// A version has one hash for the whole record, so two contents under one
+			// number show only when both records are equally complete.
+			compare(records.get(0), records.get(1));
+		}
 		assertThat(records.get(1).version()).isEqualTo(records.get(0).version());
 	}
 
@@ -183,6 +187,16 @@ class CatalogLawTests {
 		assertThat(memory.used()).isEqualTo(before);
 		cluster.node(1).register("real", 80);
 		cluster.awaitAsserted(() -> assertThat(reader.passing("real")).hasSize(1), 5);
+	}
+
+	private static boolean holdConflictingEntries(OwnerRecord one, OwnerRecord other) {
+		List<StoredEntry> others = other.toFullUpdate().entries();
+		return one.toFullUpdate()
+			.entries()
+			.stream()
+			.anyMatch((entry) -> others.stream()
+				.anyMatch((same) -> same.sequenceNumber() == entry.sequenceNumber()
+						&& !Arrays.equals(same.encoded(), entry.encoded())));
 	}
 
 	private static void compare(OwnerRecord one, OwnerRecord other) {
