@@ -1,64 +1,92 @@
 package io.membership.channel;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
-import java.util.function.ObjLongConsumer;
 
 import io.membership.ClusterMember;
+import io.membership.gossip.internal.ArrivalException;
+import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.node.ExtensionHost;
-import io.membership.internal.MemberDetails;
-import io.membership.internal.runtime.LoopCalls;
-import io.membership.internal.runtime.LruMap;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.Cancellable;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.RateLimit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the state of a channel from another member as early as possible, for
- * {@link StateChannel#catchUp}. Requests are small, so they are repeated with one member
- * after another until one answers: a member may be gone, or not know this one yet. Only
- * the first answer leads to a transfer.
- * <p>
- * A member that has never had the state keeps asking after its callers have timed out, so
- * that it does not pass its empty copy off as the state. If it turns out that no member
- * has the state, it declines requests until its copy changes. Confined to the event loop.
+ * Fetches the state of a channel when it is opened and for {@link StateChannel#catchUp},
+ * and decides whether this member may pass its copy on. <pre>
+ * ARRIVING    the member has found its cluster, or is the first   FETCHING
+ * FETCHING    a state is merged, or all members decline           CURRENT
+ *             a minute or the timeout of a call has passed        STALLED
+ * STALLED     a state is merged                                   CURRENT
+ *             all members decline                                 LOST
+ * LOST        this member makes a change                          CURRENT
+ *             another member uses the channel                     STALLED
+ * CURRENT     an exchange has brought a full page                 PAGING
+ * PAGING      the last page is merged, or ten seconds have passed CURRENT
+ * REFRESHING  as for FETCHING, or the call has timed out          CURRENT
+ * </pre> A call leads to REFRESHING if this member has the state, and otherwise to
+ * FETCHING. Confined to the event loop, where its futures complete.
+ *
+ * @see #answer
  */
 final class CatchUp {
 
-	/** Sorts older members first, because they are more likely to have the state. */
-	static final Comparator<ClusterMember> BY_AGE = Comparator
-		.comparingLong((ClusterMember each) -> MemberDetails.of(each).runId())
-		.thenComparing(ClusterMember::name);
+	private enum State {
 
-	private static final long POLL_NANOS = 10_000_000L;
+		/** Waits for the member list, without which nobody can be asked. */
+		ARRIVING,
 
-	/** The delay between requests grows by this step, up to ten steps. */
-	private static final long BACKOFF_STEP_NANOS = 30_000_000L;
+		/** Asks for a state that this member has not had in this run. */
+		FETCHING,
 
-	private static final int MAX_BACKOFF_STEPS = 10;
+		/** Has failed to fetch the state in time, and keeps trying at a low rate. */
+		STALLED,
 
-	private static final int MAX_REMEMBERED_REQUESTS = 1024;
+		/** Has failed to fetch the state, and the members that had it are gone. */
+		LOST,
+
+		/** Has the state. If no other member had one, that is the local copy. */
+		CURRENT,
+
+		/** Has the state, and fetches the remaining pages of a large difference. */
+		PAGING,
+
+		/** Has a copy that a caller considers outdated, as jobs do after a partition. */
+		REFRESHING
+
+	}
+
+	enum Answer {
+
+		SERVE, DECLINE, IGNORE
+
+	}
+
+	/** What the fetch at the opening has found, until a caller has learned it. */
+	private enum Unreported {
+
+		NOTHING, FETCHED, FOUNDED, FOUNDED_AND_SERVED
+
+	}
+
+	private static final Logger logger = LoggerFactory.getLogger(CatchUp.class);
+
+	private static final long FETCH_TIMEOUT_NANOS = 60_000_000_000L;
 
 	private static final long REMAINING_PAGES_TIMEOUT_NANOS = 10_000_000_000L;
 
-	/** Time for a transfer, after which another one is requested. */
-	private static final long TRANSFER_TIMEOUT_NANOS = 3_000_000_000L;
+	/** Time to learn whether a member that a Go member has relayed supports channels. */
+	private static final long SUPPORT_WAIT_NANOS = 5_000_000_000L;
 
 	/**
-	 * Asking all members can take longer than one attempt. After a timeout, a call that
-	 * comes this soon after the latest refusal skips the members that have refused.
-	 */
-	private static final long RESUME_WINDOW_NANOS = 3_000_000_000L;
-
-	/**
-	 * A difference of at least this size is followed by another request. It may be only
-	 * one page of the state, and the state may have changed during the transfer.
+	 * A first difference of at least this size is followed by another request, because
+	 * the state may have changed during the transfer.
 	 */
 	private static final int REQUEST_AGAIN_THRESHOLD_BYTES = 256 * 1024;
 
@@ -66,91 +94,161 @@ final class CatchUp {
 
 	private final ExtensionHost host;
 
-	private final Map<String, ClusterMember> members;
+	private final ChannelExchange exchange;
 
-	private final ObjLongConsumer<ClusterMember> requestSender;
+	private final PeerSearch search;
 
-	/** Whether the local state is computing or merging a difference. */
-	private final BooleanSupplier localWorkPending;
-
-	private final List<LoopCalls.Result<Boolean>> pendingResults = new ArrayList<>();
-
-	/** The members that were asked, by the number of the exchange. */
-	private final Map<Long, String> membersByExchange = new LruMap<>(MAX_REMEMBERED_REQUESTS);
+	private final CompletableFuture<@Nullable Void> fetched = new CompletableFuture<>();
 
 	/**
 	 * A transfer that keeps failing, for example for its size, is costly for the peer.
 	 */
-	private final RateLimit backgroundTransferLimit = new RateLimit(Duration.ofSeconds(30));
+	private final RateLimit stalledTransferLimit = new RateLimit(Duration.ofSeconds(30));
 
-	private final Set<String> membersWithoutState = new HashSet<>();
+	private State state = State.ARRIVING;
 
-	private boolean running;
+	private Unreported unreported = Unreported.NOTHING;
 
-	private boolean openedAlone;
+	/** The result for the callers that are waiting. */
+	private @Nullable CompletableFuture<Boolean> call;
 
-	/** Whether the local copy has ever been as complete as any other. */
-	private boolean hasState;
+	private int mergedDifferences;
 
-	private boolean callerTimedOut;
+	private Cancellable pagingTimeout = Cancellable.NONE;
 
-	/** Incremented when a timeout ends or is replaced, so that its poll does nothing. */
-	private int generation;
-
-	private int requestCount;
-
-	private int randomPeerOffset;
-
-	private long nextRequestAtNanos;
-
-	private long transferDeadlineNanos;
-
-	private long lastRefusalAtNanos;
-
-	CatchUp(NodeRuntime runtime, ExtensionHost host, Map<String, ClusterMember> members,
-			BooleanSupplier localWorkPending, ObjLongConsumer<ClusterMember> requestSender) {
-		this.runtime = runtime;
+	CatchUp(ExtensionHost host, ChannelExchange exchange, StateCalls stateCalls, Map<String, ClusterMember> members) {
+		this.runtime = host.nodeContext().runtime();
 		this.host = host;
-		this.members = members;
-		this.localWorkPending = localWorkPending;
-		this.requestSender = requestSender;
-	}
-
-	void onChannelOpened() {
-		this.openedAlone = this.members.isEmpty();
-	}
-
-	/**
-	 * Called for each change that is sent or received. Changes do not add up to the
-	 * state, unless this member has started it or no other member has it.
-	 */
-	void onChange(boolean local) {
-		this.hasState |= !this.running && (this.callerTimedOut || (local && this.openedAlone));
-	}
-
-	/** Called when the difference of any exchange has been merged. */
-	void onExchangeMerged() {
-		this.hasState |= !this.running;
-	}
-
-	/** Returns whether this member has failed to fetch the state, and still lacks it. */
-	boolean hasFailed() {
-		return this.callerTimedOut && !this.hasState;
+		this.exchange = exchange;
+		// Older members are more likely to have the state.
+		this.search = new PeerSearch(host, stateCalls,
+				() -> members.values().stream().sorted(PeerSearch.BY_AGE).toList(),
+				(peer, number) -> exchange.sendRequest(peer, number, hasState()), () -> finish(false));
 	}
 
 	/**
-	 * Starts to catch up. If other callers are already waiting, their timeout applies.
+	 * Returns how to answer a request. Of two members that both wait, one must decline so
+	 * that the other can move on, and the other must stay silent so that the first keeps
+	 * asking. The one that has a copy moves on, or else the older one.
 	 */
-	void start(long timeoutNanos, LoopCalls.Result<Boolean> result) {
-		this.pendingResults.add(result);
-		if (this.running && this.pendingResults.size() == 1) {
-			forgetOldRefusals();
-			this.nextRequestAtNanos = this.transferDeadlineNanos;
-			pollUntilFinished(++this.generation, this.runtime.nanoTime(), timeoutNanos);
+	Answer answer(boolean requesterHasCopy, boolean requesterIsOlder) {
+		return switch (this.state) {
+			case CURRENT, PAGING -> Answer.SERVE;
+			case FETCHING -> (requesterHasCopy || requesterIsOlder) ? Answer.DECLINE : Answer.IGNORE;
+			case REFRESHING -> (requesterHasCopy && requesterIsOlder) ? Answer.DECLINE : Answer.IGNORE;
+			case ARRIVING, STALLED, LOST -> Answer.DECLINE;
+		};
+	}
+
+	/** Returns whether this member may take part in exchanges. */
+	boolean hasState() {
+		return this.state == State.CURRENT || this.state == State.PAGING || this.state == State.REFRESHING;
+	}
+
+	/** Returns whether this member has the state, and is not fetching any of it. */
+	boolean isCurrent() {
+		return this.state == State.CURRENT;
+	}
+
+	PeerSearch search() {
+		return this.search;
+	}
+
+	/**
+	 * Completes when this member has the state, or knows that no member has it. Fails
+	 * with an {@link ArrivalException} if neither happens in time.
+	 */
+	CompletableFuture<@Nullable Void> whenFetched() {
+		return hasState() ? CompletableFuture.completedFuture(null) : this.fetched;
+	}
+
+	void start() {
+		this.host.arrival().whenDecided().whenComplete((arrival, failure) -> {
+			if (failure != null) {
+				this.fetched.completeExceptionally(failure);
+			}
+		});
+		this.host.arrival().whenEstablished().thenRun(() -> {
+			if (this.state == State.ARRIVING && !this.exchange.isClosed()) {
+				this.state = State.FETCHING;
+				this.search.start(SUPPORT_WAIT_NANOS);
+			}
+			this.runtime.schedule(FETCH_TIMEOUT_NANOS, this::onFetchTimeout);
+		});
+	}
+
+	/** Fetches the state for a caller. If others are waiting, their timeout applies. */
+	CompletableFuture<Boolean> call(long timeoutNanos) {
+		if (this.call != null) {
+			return this.call;
 		}
-		else {
-			start(timeoutNanos);
+		CompletableFuture<Boolean> result = new CompletableFuture<>();
+		this.call = result;
+		this.host.arrival().whenDecided().whenComplete((arrival, failure) -> {
+			if (failure != null) {
+				this.call = null;
+				result.completeExceptionally(failure);
+			}
+			else if (!result.isDone()) {
+				this.state = hasState() ? State.REFRESHING : State.FETCHING;
+				this.search.start(Math.min(SUPPORT_WAIT_NANOS, timeoutNanos / 2));
+				this.runtime.schedule(timeoutNanos, () -> onCallTimeout(result));
+			}
+		});
+		return result;
+	}
+
+	void close() {
+		this.search.finish();
+		this.state = State.ARRIVING;
+		this.fetched.complete(null);
+		completeCall(false);
+	}
+
+	void onLocalChange() {
+		if (this.state == State.LOST) {
+			becomeCurrent();
 		}
+		else if (this.unreported == Unreported.FOUNDED) {
+			this.unreported = Unreported.NOTHING;
+		}
+	}
+
+	/** Called when another member has sent a change or begun an exchange. */
+	void onChannelUsed() {
+		if (this.state == State.LOST) {
+			this.state = State.STALLED;
+			this.search.start(0);
+		}
+	}
+
+	/** Called when this member has sent its copy to one that had none. */
+	void onServed() {
+		if (this.unreported == Unreported.FOUNDED) {
+			this.unreported = Unreported.FOUNDED_AND_SERVED;
+		}
+	}
+
+	/** Accepts the answer of a member, unless it is too early for a transfer. */
+	boolean tryBeginTransfer(String member) {
+		if (this.state == State.STALLED && !this.search.isTransferring()
+				&& !this.stalledTransferLimit.tryAcquire(this.runtime.nanoTime())) {
+			this.search.postponeRequests();
+			return false;
+		}
+		return this.search.tryBeginTransfer(member);
+	}
+
+	/** Completes after a transfer, or asks for more after a large one. */
+	void onDifferenceMerged(int bytes) {
+		if (bytes < ((this.mergedDifferences++ == 0) ? REQUEST_AGAIN_THRESHOLD_BYTES : ReplicatedState.PAGE_BYTES)) {
+			finish(true);
+			return;
+		}
+		if (bytes < ReplicatedState.PAGE_BYTES) {
+			this.stalledTransferLimit.reset();
+		}
+		this.search.requestNextPage();
 	}
 
 	/**
@@ -158,204 +256,102 @@ final class CatchUp {
 	 * exchange fetches the same entries while the page is being merged.
 	 */
 	void onPageReceived() {
-		start(REMAINING_PAGES_TIMEOUT_NANOS);
-		restartTransferTimeout();
-	}
-
-	private void restartTransferTimeout() {
-		this.transferDeadlineNanos = this.runtime.nanoTime() + TRANSFER_TIMEOUT_NANOS;
-		this.nextRequestAtNanos = this.transferDeadlineNanos;
+		if (this.state == State.CURRENT) {
+			this.state = State.PAGING;
+			this.search.start(0);
+			this.pagingTimeout.cancel();
+			this.pagingTimeout = this.runtime.schedule(REMAINING_PAGES_TIMEOUT_NANOS, () -> {
+				if (this.state == State.PAGING) {
+					finish(false);
+				}
+			});
+		}
+		if (this.state != State.ARRIVING && this.state != State.LOST) {
+			this.search.extendTransfer();
+		}
 	}
 
 	/**
-	 * Asks for the next page if this one has changed the state. Otherwise, ends the
-	 * attempt unless a caller is waiting for it, because another request could fetch the
-	 * same page again.
+	 * Asks for the next page if this one has changed the state. Otherwise, another
+	 * request could fetch the same page again, so only a member that waits sends one.
 	 */
 	void onPageMerged(boolean changed) {
-		if (changed) {
-			start(REMAINING_PAGES_TIMEOUT_NANOS);
-			onDifferenceMerged(ReplicatedState.PAGE_BYTES);
+		if (changed && this.state != State.ARRIVING && this.state != State.LOST) {
+			onPageReceived();
+			this.stalledTransferLimit.reset();
+			this.search.requestNextPage();
 		}
-		else if (this.pendingResults.isEmpty()) {
-			complete(false);
-		}
-	}
-
-	private void start(long timeoutNanos) {
-		if (!this.running) {
-			this.running = true;
-			long now = this.runtime.nanoTime();
-			forgetOldRefusals();
-			this.nextRequestAtNanos = now;
-			this.transferDeadlineNanos = now;
-			this.randomPeerOffset = this.runtime.random().nextInt(Integer.MAX_VALUE);
-			pollUntilFinished(this.generation, now, timeoutNanos);
+		else if (this.state == State.PAGING) {
+			finish(false);
 		}
 	}
 
-	private void forgetOldRefusals() {
-		if (this.runtime.nanoTime() - this.lastRefusalAtNanos > RESUME_WINDOW_NANOS) {
-			this.membersWithoutState.clear();
+	private void finish(boolean merged) {
+		this.search.finish();
+		this.mergedDifferences = 0;
+		if (!hasState()) {
+			this.unreported = merged ? Unreported.FETCHED : Unreported.FOUNDED;
+		}
+		if (this.state == State.STALLED && !merged) {
+			this.state = State.LOST;
+		}
+		else {
+			becomeCurrent();
+		}
+		this.fetched.complete(null);
+		// A founder that has served the others gets only its own copy back. Its caller
+		// must still learn that the cluster had no state, so that it can load one.
+		completeCall(
+				this.unreported == Unreported.FETCHED || (merged && this.unreported != Unreported.FOUNDED_AND_SERVED));
+	}
+
+	private void becomeCurrent() {
+		this.state = State.CURRENT;
+		this.exchange.onCatchUpEnded();
+	}
+
+	private void completeCall(boolean merged) {
+		CompletableFuture<Boolean> result = this.call;
+		if (result != null) {
+			this.call = null;
+			this.unreported = Unreported.NOTHING;
+			result.complete(merged);
 		}
 	}
 
-	boolean hasState() {
-		return this.hasState;
-	}
-
-	boolean isRunning() {
-		return this.running;
-	}
-
-	/** Returns whether this member is fetching a state that it has never had. */
-	boolean isAwaitingFirstState() {
-		return this.running && !this.hasState;
-	}
-
-	/**
-	 * Returns whether this member needs a state itself. That includes a repeated call, by
-	 * which the caller says that its copy is outdated. Members with jobs that return from
-	 * a partition together would otherwise catch up from each other, and repeat runs.
-	 */
-	boolean isAwaitingState() {
-		return isAwaitingFirstState() || !this.pendingResults.isEmpty();
-	}
-
-	private boolean isInBackground() {
-		return hasFailed() && this.pendingResults.isEmpty();
-	}
-
-	boolean isTransferring() {
-		return isRunning() && this.runtime.nanoTime() - this.transferDeadlineNanos < 0;
-	}
-
-	/** Returns whether the current attempt started this exchange with this member. */
-	boolean ownsExchange(long exchange, String member) {
-		return member.equals(this.membersByExchange.get(exchange));
-	}
-
-	/** Starts a transfer and returns {@code true}, unless it is too early for one. */
-	boolean tryBeginTransfer() {
-		if (isTransferring()) {
-			return false;
-		}
-		if (isInBackground() && !this.backgroundTransferLimit.tryAcquire(this.runtime.nanoTime())) {
-			this.nextRequestAtNanos = this.runtime.nanoTime() + TRANSFER_TIMEOUT_NANOS;
-			return false;
-		}
-		restartTransferTimeout();
-		return true;
-	}
-
-	void onUnavailable(long exchange, String member) {
-		if (ownsExchange(exchange, member) && this.membersWithoutState.add(member)) {
-			this.lastRefusalAtNanos = this.runtime.nanoTime();
-			this.nextRequestAtNanos = this.transferDeadlineNanos;
-		}
-	}
-
-	/**
-	 * Asks the members that have declined again if one that has not declined is gone.
-	 * They may have fetched the state from it since.
-	 */
-	void onMemberGone(String member) {
-		if (this.membersByExchange.containsValue(member) && !this.membersWithoutState.contains(member)) {
-			this.membersWithoutState.clear();
-		}
-	}
-
-	/** Completes after a transfer, or asks for more after a large one. */
-	void onDifferenceMerged(int bytes) {
-		if (bytes < REQUEST_AGAIN_THRESHOLD_BYTES) {
-			complete(true);
+	private void onCallTimeout(CompletableFuture<Boolean> result) {
+		if (result.isDone()) {
 			return;
 		}
-		this.backgroundTransferLimit.reset();
-		this.transferDeadlineNanos = this.runtime.nanoTime();
-		this.nextRequestAtNanos = this.transferDeadlineNanos;
+		Advice advice = explainMissingState("in time");
+		this.call = null;
+		if (hasState()) {
+			this.search.suspend();
+			becomeCurrent();
+		}
+		else {
+			this.state = State.STALLED;
+		}
+		result.completeExceptionally(new TimeoutException(advice.toString()));
 	}
 
-	/** Ends the attempt in progress, if any. */
-	void complete(boolean merged) {
-		// A caller that learns that no member has the state provides it itself.
-		this.hasState |= merged || !this.pendingResults.isEmpty();
-		this.membersWithoutState.clear();
-		endAttempt();
-		takePendingResults().forEach((result) -> result.complete(merged));
-	}
-
-	private void pollUntilFinished(int polled, long since, long timeoutNanos) {
-		if (polled != this.generation) {
-			return;
+	private void onFetchTimeout() {
+		if (this.state == State.FETCHING && this.call == null) {
+			this.state = State.STALLED;
 		}
-		this.runtime.schedule(POLL_NANOS, () -> pollUntilFinished(polled, since, timeoutNanos));
-		long now = this.runtime.nanoTime();
-		boolean waitsForJoin = !this.host.arrival().state().isEstablished();
-		// A slow local state must not look like a silent peer, or each further transfer
-		// would add a snapshot to the work that is pending.
-		if (this.localWorkPending.getAsBoolean()) {
-			restartTransferTimeout();
-		}
-		if (now - since >= timeoutNanos && !isInBackground()) {
-			onTimeout();
-		}
-		// Give up when every member has declined or does not support channels. The latter
-		// are never asked, so waiting for them would always time out. They still get half
-		// of the timeout, because their support may become known late.
-		else if (this.members.keySet()
-			.stream()
-			.allMatch((name) -> this.membersWithoutState.contains(name)
-					|| (!this.host.isSupportedBy(name) && now - since >= timeoutNanos / 2))) {
-			if (!waitsForJoin) {
-				complete(false);
-			}
-		}
-		// While joining, wait for the member list before asking. The state could
-		// otherwise reject the entries of members that are not known yet.
-		else if (now - this.nextRequestAtNanos >= 0 && !waitsForJoin) {
-			requestFromNextPeer(now);
+		if (this.state == State.FETCHING || this.state == State.STALLED) {
+			Advice advice = explainMissingState("within a minute");
+			logger.warn("{}", advice);
+			this.fetched.completeExceptionally(new ArrivalException(advice));
 		}
 	}
 
-	private void onTimeout() {
-		this.callerTimedOut |= !this.pendingResults.isEmpty();
-		if (!hasFailed()) {
-			endAttempt();
-		}
-		takePendingResults().forEach(
-				(result) -> result.fail(new TimeoutException("No member has sent the state of the channel in time")));
-	}
-
-	/** Asks the members in turn, beginning with a random one of the older half. */
-	private void requestFromNextPeer(long now) {
-		List<ClusterMember> peers = this.members.values()
-			.stream()
-			.filter((peer) -> !this.membersWithoutState.contains(peer.name()) && this.host.isSupportedBy(peer.name()))
-			.sorted(BY_AGE)
-			.toList();
-		if (!peers.isEmpty()) {
-			ClusterMember peer = peers
-				.get((this.randomPeerOffset % ((peers.size() + 1) / 2) + this.requestCount) % peers.size());
-			long exchange = this.runtime.random().nextLong();
-			this.membersByExchange.put(exchange, peer.name());
-			this.requestSender.accept(peer, exchange);
-		}
-		this.requestCount++;
-		this.nextRequestAtNanos = now + BACKOFF_STEP_NANOS * Math.min(this.requestCount, MAX_BACKOFF_STEPS);
-	}
-
-	private void endAttempt() {
-		this.running = false;
-		this.generation++;
-		this.membersByExchange.clear();
-		this.requestCount = 0;
-	}
-
-	private List<LoopCalls.Result<Boolean>> takePendingResults() {
-		List<LoopCalls.Result<Boolean>> taken = List.copyOf(this.pendingResults);
-		this.pendingResults.clear();
-		return taken;
+	private Advice explainMissingState(String when) {
+		return new Advice(
+				"The state of channel '" + this.exchange.channelName() + "' has not arrived " + when + " from "
+						+ SafeText.of(this.search.pendingMembers().toString()) + ".",
+				this.exchange.adviseOnSize() + " Otherwise, see the logs of both sides for a state that fails "
+						+ "or blocks, and check that they can open TCP connections to each other.");
 	}
 
 }

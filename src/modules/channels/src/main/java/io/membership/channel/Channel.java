@@ -3,6 +3,7 @@ package io.membership.channel;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -13,11 +14,8 @@ import io.membership.channel.internal.topic.Topics;
 import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.NodeRuntime;
-import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.ByteWriter;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One channel of one member: sends changes through a {@link Topic}, and recovers missed
@@ -28,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Channel implements StateChannel, Topic.Listener {
 
-	private static final Logger logger = LoggerFactory.getLogger(Channel.class);
+	private static final Duration DEFAULT_HANDOVER_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final String TOPIC_PREFIX = "_channel/";
 
@@ -57,16 +55,14 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	private final Consumer<Channel> onClose;
 
-	private final RateLimit warningRateLimit = new RateLimit(Duration.ofSeconds(30));
-
 	private final String localName;
 
 	private @Nullable ClusterMember localMember;
 
 	private @Nullable Topic topic;
 
-	/** Whether the other members have yet to be asked to exchange states. */
-	private boolean resyncPending;
+	/** Incomplete while the other members have yet to be asked to exchange states. */
+	private CompletableFuture<@Nullable Void> resyncSent = CompletableFuture.completedFuture(null);
 
 	private boolean awaitingAck;
 
@@ -109,21 +105,15 @@ final class Channel implements StateChannel, Topic.Listener {
 			return;
 		}
 		this.exchange.onLocalChange();
-		boolean fits = message.length <= Topic.MAX_MESSAGE_BYTES;
-		if (fits && open.send(message, null)) {
+		if (message.length <= Topic.MAX_MESSAGE_BYTES && open.send(message, null)) {
 			this.metrics.add(Counter.BYTES_SENT, (long) message.length * this.members.size());
 			scheduleAckTimeout(open);
 			return;
 		}
 		this.metrics.increment(Counter.DEFERRED);
-		if (this.warningRateLimit.tryAcquire(this.runtime.nanoTime())) {
-			logger.warn(
-					"A change of channel {} was not broadcast because {}. The other members fetch it over TCP, "
-							+ "so it is lost if this member stops first",
-					name(), fits ? "the send queue is full" : "it exceeds 1 MiB");
-		}
-		if (!this.resyncPending) {
-			this.resyncPending = true;
+		this.exchange.handover().onChangeDeferred();
+		if (this.resyncSent.isDone()) {
+			this.resyncSent = new CompletableFuture<>();
 			askPeersToResync(open);
 		}
 	}
@@ -131,8 +121,10 @@ final class Channel implements StateChannel, Topic.Listener {
 	private void askPeersToResync(Topic open) {
 		// The delay lets one request cover a whole burst of deferred changes.
 		this.runtime.schedule(RESYNC_DELAY_NANOS, () -> {
-			this.resyncPending = !open.send(new byte[] { TYPE_RESYNC }, null);
-			if (this.resyncPending) {
+			if (open.send(new byte[] { TYPE_RESYNC }, null)) {
+				this.resyncSent.complete(null);
+			}
+			else {
 				open.flush(() -> askPeersToResync(open));
 			}
 		});
@@ -165,25 +157,42 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	@Override
 	public CompletableFuture<@Nullable Void> flush() {
-		return this.loopCalls.call((result) -> flush(() -> result.complete(null)));
+		return flush(DEFAULT_HANDOVER_TIMEOUT);
 	}
 
-	private void flush(Runnable acknowledged) {
-		if (this.topic == null) {
-			acknowledged.run();
-		}
-		else if (this.resyncPending) {
-			this.runtime.schedule(RESYNC_DELAY_NANOS, () -> flush(acknowledged));
-		}
-		else {
-			this.topic.flush(acknowledged);
-		}
+	/** Flushes, and fails if a deferred change is not handed over in the given time. */
+	CompletableFuture<@Nullable Void> flush(Duration timeout) {
+		return this.loopCalls.call((result) -> runOnEventLoop(() -> {
+			CompletableFuture<?> handedOver = this.exchange.handover().hasDeferredChanges() ? handOver(timeout)
+					: CompletableFuture.completedFuture(null);
+			handedOver.whenComplete((merged, failure) -> {
+				if (failure != null) {
+					result.fail(failure);
+				}
+				else {
+					this.resyncSent
+						.thenRun(() -> Objects.requireNonNull(this.topic).flush(() -> result.complete(null)));
+				}
+			});
+		}));
+	}
+
+	private CompletableFuture<Boolean> handOver(Duration timeout) {
+		return this.closed
+				? CompletableFuture.failedFuture(new IllegalStateException("Channel '" + name() + "' is closed"))
+				: this.exchange.handover().start(timeout);
 	}
 
 	@Override
 	public CompletableFuture<Boolean> catchUp(Duration timeout) {
-		return this.loopCalls
-			.call((result) -> runOnEventLoop(() -> this.exchange.startCatchUp(timeout.toNanos(), result)));
+		return this.loopCalls.call((result) -> runOnEventLoop(() -> {
+			if (this.closed) {
+				result.complete(false);
+			}
+			else {
+				this.exchange.catchUp().call(timeout.toNanos()).whenComplete(result::completeOrFail);
+			}
+		}));
 	}
 
 	@Override
@@ -207,7 +216,8 @@ final class Channel implements StateChannel, Topic.Listener {
 			if (!this.closed && this.topic != null) {
 				this.closed = true;
 				this.topic.close();
-				this.exchange.catchUp().complete(false);
+				this.exchange.catchUp().close();
+				this.exchange.handover().close();
 				this.onClose.accept(this);
 			}
 		});
@@ -235,7 +245,7 @@ final class Channel implements StateChannel, Topic.Listener {
 		}
 		else if (!this.exchange.refuseIfOversized(message.length - 1)) {
 			this.metrics.increment(Counter.CHANGES_RECEIVED);
-			this.exchange.catchUp().onChange(false);
+			this.exchange.catchUp().onChannelUsed();
 			// A change can arrive before gossip has delivered its sender's channels tag.
 			// The state may reject a change from a member that it does not know yet, so
 			// exchange states with the sender once it appears.
@@ -275,7 +285,7 @@ final class Channel implements StateChannel, Topic.Listener {
 	}
 
 	boolean isLocalMemberYoungerThan(ClusterMember other) {
-		return this.localMember == null || CatchUp.BY_AGE.compare(other, this.localMember) < 0;
+		return this.localMember == null || PeerSearch.BY_AGE.compare(other, this.localMember) < 0;
 	}
 
 	void onMemberChanged(ClusterMember member, boolean known) {
@@ -283,7 +293,7 @@ final class Channel implements StateChannel, Topic.Listener {
 			this.localMember = member;
 		}
 		else if (!this.members.containsKey(member.name())) {
-			this.exchange.catchUp().onMemberGone(member.name());
+			this.exchange.onMemberGone(member.name());
 		}
 		this.exchange.reconsiderPeer(member.name());
 		this.stateCalls.onMemberChanged(member, known);

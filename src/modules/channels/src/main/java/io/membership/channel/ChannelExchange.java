@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 import io.membership.ClusterMember;
+import io.membership.channel.CatchUp.Answer;
 import io.membership.channel.ChannelMessage.Difference;
 import io.membership.channel.ChannelMessage.Digest;
 import io.membership.channel.ChannelMessage.Request;
@@ -19,7 +20,7 @@ import io.membership.channel.ChannelMessage.Unavailable;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.gossip.internal.rules.Formulas;
-import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.Message;
@@ -39,8 +40,9 @@ import org.slf4j.LoggerFactory;
  * that is waiting for one, which limits what forged messages can do.
  * <p>
  * What one member has missed, others may have missed too, for example in a partition. So
- * a member whose state was changed by an exchange follows up with a few random members.
- * Confined to the event loop.
+ * a member whose state was changed by an exchange follows up with a few random members. A
+ * member takes part only once its {@link CatchUp} has the state. Confined to the event
+ * loop.
  */
 final class ChannelExchange {
 
@@ -56,6 +58,8 @@ final class ChannelExchange {
 
 	/** Number of members that exchange their states with a new member, on average. */
 	private static final double EXCHANGES_PER_NEW_MEMBER = 3;
+
+	private static final int LARGE_DIFFERENCE_BYTES = 256 * 1024;
 
 	private static final long EARLY_EXCHANGE_DELAY_NANOS = 300_000_000L;
 
@@ -103,6 +107,11 @@ final class ChannelExchange {
 
 	private final CatchUp catchUp;
 
+	private final Handover handover;
+
+	/** The members to which a large difference is being sent. */
+	private final Set<String> largeTransfers = new HashSet<>();
+
 	private long latestExchange;
 
 	private boolean earlyExchangeScheduled;
@@ -114,7 +123,8 @@ final class ChannelExchange {
 
 	private long localChangeCount;
 
-	private boolean answeredWithoutState;
+	/** Whether an early exchange waits for the catch-up to end. */
+	private boolean earlyExchangePostponed;
 
 	ChannelExchange(String localName, NodeRuntime runtime, Channel channel, StateCalls stateCalls, ExtensionHost host,
 			Map<String, ClusterMember> members) {
@@ -126,35 +136,49 @@ final class ChannelExchange {
 		this.members = members;
 		this.initiatedExchanges = new OpenExchanges(runtime, channel.metrics());
 		this.answeredExchanges = new OpenExchanges(runtime, channel.metrics());
-		this.catchUp = new CatchUp(runtime, host, members, stateCalls::isDifferencePending,
-				(peer, exchange) -> send(peer, new Request(channel.name(), localName, exchange)));
+		this.catchUp = new CatchUp(host, this, stateCalls, members);
+		this.handover = new Handover(host, this, stateCalls, members);
 	}
 
 	CatchUp catchUp() {
 		return this.catchUp;
 	}
 
-	/**
-	 * Starts a catch-up for a caller. A member that never calls must still answer the
-	 * others, so only the call reveals that an earlier answer was premature. The states
-	 * on the event loop, jobs and the catalog, are repaired by their owners.
-	 */
-	void startCatchUp(long timeoutNanos, LoopCalls.Result<Boolean> result) {
-		if (this.answeredWithoutState && !this.channel.config().onEventLoop()) {
-			logger.warn("This member answered a catch-up of channel {} before it had the state, so this or "
-					+ "another member may lack it. Call catchUp right after open", this.channel.name());
-		}
-		this.answeredWithoutState = false;
-		this.catchUp.start(timeoutNanos, result);
+	Handover handover() {
+		return this.handover;
+	}
+
+	String channelName() {
+		return this.channel.name();
+	}
+
+	boolean isClosed() {
+		return this.channel.isClosed();
 	}
 
 	void onLocalChange() {
 		this.localChangeCount++;
-		this.catchUp.onChange(true);
+		this.catchUp.onLocalChange();
+	}
+
+	void onCatchUpEnded() {
+		if (this.earlyExchangePostponed) {
+			this.earlyExchangePostponed = false;
+			scheduleEarlyExchange(FOLLOW_UP_DELAY_NANOS);
+		}
+	}
+
+	void onMemberGone(String member) {
+		this.catchUp.search().onMemberGone(member);
+		this.handover.search().onMemberGone(member);
+	}
+
+	void sendRequest(ClusterMember peer, long exchange, boolean hasCopy) {
+		send(peer, new Request(this.channel.name(), this.localName, exchange, hasCopy));
 	}
 
 	void start() {
-		this.catchUp.onChannelOpened();
+		this.catchUp.start();
 		long interval = this.channel.config().exchangeInterval().toNanos();
 		if (interval > 0) {
 			this.runtime.schedule(this.runtime.random().nextLong(interval), this::runPeriodicExchange);
@@ -210,8 +234,7 @@ final class ChannelExchange {
 			onSummary(summary);
 		}
 		else if (message instanceof Digest digest) {
-			if (this.catchUp.ownsExchange(digest.exchange(), digest.sender()) ? this.catchUp.tryBeginTransfer()
-					: this.initiatedExchanges.take(digest.exchange(), digest.sender()) != null) {
+			if (accepts(digest)) {
 				replyWithDifference(digest);
 			}
 		}
@@ -226,9 +249,20 @@ final class ChannelExchange {
 		}
 	}
 
+	private boolean accepts(Digest digest) {
+		if (this.catchUp.search().owns(digest.exchange(), digest.sender())) {
+			return this.catchUp.tryBeginTransfer(digest.sender());
+		}
+		if (this.handover.search().owns(digest.exchange(), digest.sender())) {
+			return this.handover.search().tryBeginTransfer(digest.sender());
+		}
+		return this.initiatedExchanges.take(digest.exchange(), digest.sender()) != null;
+	}
+
 	/** Moves on to the next member, until one has the channel or all have declined. */
 	private void onUnavailable(Unavailable reply) {
-		this.catchUp.onUnavailable(reply.exchange(), reply.sender());
+		this.catchUp.search().onDeclined(reply.exchange(), reply.sender());
+		this.handover.onDeclined(reply.exchange(), reply.sender());
 		if (reply.exchange() == this.latestExchange
 				&& this.initiatedExchanges.take(reply.exchange(), reply.sender()) != null
 				&& this.members.containsKey(reply.sender()) && this.membersWithoutChannel.add(reply.sender())) {
@@ -252,9 +286,9 @@ final class ChannelExchange {
 		this.earlyExchangeScheduled = true;
 		this.runtime.schedule(withinNanos / 10 + this.runtime.random().nextLong(withinNanos), () -> {
 			this.earlyExchangeScheduled = false;
-			if (this.catchUp.isRunning()) {
+			if (!this.catchUp.isCurrent()) {
 				// Wait for the catch-up, or both would transfer the whole state.
-				scheduleEarlyExchange(FOLLOW_UP_DELAY_NANOS);
+				this.earlyExchangePostponed = true;
 				return;
 			}
 			beginExchange();
@@ -279,9 +313,17 @@ final class ChannelExchange {
 		this.initiatedExchanges.removeExpired();
 		this.answeredExchanges.removeExpired();
 		this.retries = 0;
-		if (!this.catchUp.isTransferring()) {
+		if (canExchange()) {
 			beginExchange();
 		}
+	}
+
+	/**
+	 * Returns whether the digest describes the state. It does not include what is in
+	 * transit, so a peer would send the same entries again.
+	 */
+	private boolean canExchange() {
+		return this.catchUp.hasState() && !this.catchUp.search().isTransferring();
 	}
 
 	private void beginExchange() {
@@ -343,23 +385,20 @@ final class ChannelExchange {
 		computeDigest((digest, hash) -> send(peer, new Summary(this.channel.name(), this.localName, exchange, hash)));
 	}
 
-	/**
-	 * Answers a catch-up request. If this member waits for a state too, it ignores a
-	 * younger member, which keeps asking, and declines an older one, which moves on. If
-	 * it ignored both, members that start together would wait for each other until the
-	 * timeout. A member that has failed to catch up has nothing to pass on.
-	 */
 	private void onRequest(Request request) {
 		ClusterMember peer = this.members.get(request.sender());
 		if (peer == null || !supportsChannels(peer)) {
 			return;
 		}
-		boolean waiting = this.catchUp.isAwaitingState();
-		if (waiting ? this.channel.isLocalMemberYoungerThan(peer) : this.catchUp.hasFailed()) {
+		this.handover.onRequest(peer.name());
+		Answer answer = this.catchUp.answer(request.hasCopy(), this.channel.isLocalMemberYoungerThan(peer));
+		if (answer == Answer.DECLINE) {
 			send(peer, new Unavailable(this.channel.name(), this.localName, request.exchange()));
 		}
-		else if (!waiting && this.answeredExchanges.tryAdd(request.exchange(), peer.name(), true)) {
-			this.answeredWithoutState |= !this.catchUp.hasState();
+		else if (answer == Answer.SERVE && this.answeredExchanges.tryAdd(request.exchange(), peer.name(), true)) {
+			if (!request.hasCopy()) {
+				this.catchUp.onServed();
+			}
 			// Compute no hash, which can take a snapshot for each repeated request.
 			this.stateCalls.call(0, (replica) -> {
 				Digest reply = new Digest(this.channel.name(), this.localName, request.exchange(), replica.digest());
@@ -372,10 +411,9 @@ final class ChannelExchange {
 		reconsiderPeer(summary.sender());
 		deferExchangeIfAbsent(summary.sender());
 		ClusterMember peer = this.members.get(summary.sender());
-		// Do not answer while a catch-up fetches the state. The digest does not include
-		// what is in transit yet, so the peer would send the same entries again.
-		if (peer == null || !supportsChannels(peer) || this.catchUp.isTransferring()
-				|| this.catchUp.isAwaitingFirstState()) {
+		this.catchUp.search().reconsider(summary.sender());
+		this.catchUp.onChannelUsed();
+		if (peer == null || !supportsChannels(peer) || !canExchange()) {
 			return;
 		}
 		computeDigest((digest, hash) -> {
@@ -394,14 +432,28 @@ final class ChannelExchange {
 			return;
 		}
 		this.initiatedExchanges.tryAdd(remote.exchange(), peer.name(), false);
-		computeDifference(remote.digest(), (digest, difference) -> send(peer,
-				new Difference(this.channel.name(), this.localName, remote.exchange(), false, digest, difference)));
+		computeDifference(remote.digest(), (digest, difference) -> {
+			if (this.handover.search().owns(remote.exchange(), peer.name())) {
+				this.handover.onDifferenceSent(remote.exchange(),
+						difference.length < ReplicatedState.PAGE_BYTES || digest.length == 0);
+			}
+			else if (this.catchUp.search().owns(remote.exchange(), peer.name())) {
+				this.catchUp.search().extendTransfer();
+			}
+			send(peer,
+					new Difference(this.channel.name(), this.localName, remote.exchange(), false, digest, difference));
+		});
 	}
 
 	private void receive(Difference remote) {
 		OpenExchanges.Waiting waiting = (remote.last() ? this.initiatedExchanges : this.answeredExchanges)
 			.take(remote.exchange(), remote.sender());
 		if (waiting == null) {
+			return;
+		}
+		if (remote.last() && this.handover.search().owns(remote.exchange(), remote.sender())) {
+			// Other exchanges fetch what this member lacks, if it stays.
+			this.handover.onConfirmed(remote.exchange());
 			return;
 		}
 		// The callback outlives the difference, so it must not capture the message.
@@ -412,7 +464,7 @@ final class ChannelExchange {
 		int size = remote.difference().length;
 		ClusterMember peer = this.members.get(sender);
 		Runnable then = () -> {
-			if (last && this.catchUp.ownsExchange(exchange, sender)) {
+			if (last && this.catchUp.search().owns(exchange, sender)) {
 				// A state without a digest is always sent whole. Report its size as zero,
 				// or the catch-up would fetch a large one again and again.
 				this.catchUp.onDifferenceMerged(this.stateCalls.hasDigest() ? size : 0);
@@ -420,7 +472,9 @@ final class ChannelExchange {
 			else if (!last && peer != null) {
 				computeDifference(remoteDigest, (digest, difference) -> {
 					// A catch-up completes on this reply, so it needs even an empty one.
-					if (difference.length > 0 || waiting.forCatchUp()) {
+					// The local copy may have become outdated since the request.
+					if (waiting.forCatchUp() ? this.catchUp.answer(false, false) == Answer.SERVE
+							: difference.length > 0) {
 						send(peer, new Difference(this.channel.name(), this.localName, exchange, true, new byte[0],
 								difference));
 					}
@@ -429,7 +483,7 @@ final class ChannelExchange {
 		};
 		if (size > 0) {
 			mergeDifference(remote.difference(), remoteDigest.length,
-					waiting.forCatchUp() || this.catchUp.ownsExchange(exchange, sender), then);
+					waiting.forCatchUp() || this.catchUp.search().owns(exchange, sender), then);
 		}
 		else {
 			then.run();
@@ -449,7 +503,6 @@ final class ChannelExchange {
 				// the whole state again.
 				this.catchUp.onPageMerged(changed && this.stateCalls.hasDigest());
 			}
-			this.catchUp.onExchangeMerged();
 			// A write by another thread makes any merge look like a change. Under steady
 			// writes, each follow-up would then cause more of them.
 			if (changed && (this.channel.config().onEventLoop() || this.localChangeCount == localChangesBefore)) {
@@ -491,18 +544,37 @@ final class ChannelExchange {
 		return bytes > limit;
 	}
 
+	/** Names the setting that limits the size of a state on this member. */
+	String adviseOnSize() {
+		long memory = this.host.nodeContext().memory().share(MemoryBudget.Use.STREAMS).limit();
+		int configured = this.channel.config().maxStateBytes();
+		return "If the state is larger than " + Math.min(memory, configured) + " bytes, "
+				+ ((memory < configured) ? "raise membership.limits.memory."
+						: "raise StateChannelConfig.maxStateBytes, up to 19 MiB, or transfer it in pages.");
+	}
+
 	private void send(ClusterMember to, ChannelMessage message) {
 		byte[] encoded = ChannelMessage.encode(message);
 		if (refuseIfOversized(encoded.length)) {
 			return;
 		}
+		// Concurrent exchanges carry the same entries, and share the receiver's memory.
+		boolean large = encoded.length >= LARGE_DIFFERENCE_BYTES && message instanceof Difference;
+		if (large && !this.largeTransfers.add(to.name())) {
+			scheduleRetry();
+			return;
+		}
+		Runnable ended = () -> this.largeTransfers.removeIf((name) -> large && name.equals(to.name()));
 		ChannelMetrics metrics = this.channel.metrics();
 		metrics.add(Counter.BYTES_SENT, encoded.length);
-		this.host.sendOnStream(to.address(), new Message.Extension(Message.Extension.Kind.CHANNEL, encoded),
-				() -> this.retries = 0, (failure) -> {
-					metrics.increment(Counter.EXCHANGES_FAILED);
-					scheduleRetry();
-				});
+		this.host.sendOnStream(to.address(), new Message.Extension(Message.Extension.Kind.CHANNEL, encoded), () -> {
+			ended.run();
+			this.retries = 0;
+		}, (failure) -> {
+			ended.run();
+			metrics.increment(Counter.EXCHANGES_FAILED);
+			scheduleRetry();
+		});
 	}
 
 }

@@ -67,15 +67,23 @@ sealed interface ChannelMessage {
 	}
 
 	/**
-	 * Begins the exchange of a {@link CatchUp}. The receiver answers with a
-	 * {@link Digest} even if the states are equal, or with {@link Unavailable}. It may
-	 * also ignore the request, for example while it is catching up itself.
+	 * Begins the exchange of a {@link CatchUp} or a {@link Handover}. The receiver
+	 * answers with a {@link Digest} even if the states are equal, or with
+	 * {@link Unavailable}. It may also ignore the request, for example while it is
+	 * catching up itself.
 	 *
 	 * @param channel name of the channel
 	 * @param sender name of the member that begins
 	 * @param exchange number of the exchange
+	 * @param hasCopy whether the sender has had the state before; sent as an optional
+	 * last byte
 	 */
-	record Request(String channel, String sender, long exchange) implements ChannelMessage {
+	record Request(String channel, String sender, long exchange, boolean hasCopy) implements ChannelMessage {
+
+		Request(String channel, String sender, long exchange) {
+			this(channel, sender, exchange, false);
+		}
+
 	}
 
 	/**
@@ -108,6 +116,9 @@ sealed interface ChannelMessage {
 		}
 		else if (message instanceof Request request) {
 			out.u8(4).text(request.channel()).text(request.sender()).varint(request.exchange());
+			if (request.hasCopy()) {
+				out.u8(1);
+			}
 		}
 		else if (message instanceof Unavailable unavailable) {
 			out.u8(5).text(unavailable.channel()).text(unavailable.sender()).varint(unavailable.exchange());
@@ -128,7 +139,7 @@ sealed interface ChannelMessage {
 			case 2 -> new Digest(channel, in.text(MAX_NAME_BYTES), in.varint(), in.readRemaining());
 			case 3 -> new Difference(channel, in.text(MAX_NAME_BYTES), in.varint(), in.u8() == 1,
 					in.bytes(Integer.MAX_VALUE - 8), in.readRemaining());
-			case 4 -> new Request(channel, in.text(MAX_NAME_BYTES), in.varint());
+			case 4 -> new Request(channel, in.text(MAX_NAME_BYTES), in.varint(), in.readRemaining().length > 0);
 			case 5 -> new Unavailable(channel, in.text(MAX_NAME_BYTES), in.varint());
 			default -> throw new WireException(WireDrop.UNKNOWN_TYPE, "channel message of kind " + kind);
 		};

@@ -105,23 +105,70 @@ class CatchUpTests {
 		younger.channel.close();
 		run(10);
 		assertThat(first).isCompletedExceptionally();
-		younger.words.add("old");
-		younger.open();
+		fetchUnnoticed(younger, holder, older);
 		assertThat(this.world.await(older.channel.catchUp(Duration.ofSeconds(5)))).isTrue();
 		assertThat(older.words).contains("old");
 	}
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void aMemberWarnsIfItHasAnsweredWithoutTheStateBeforeItsFirstCall(boolean hadState) {
-		Node early = hadState ? holder() : new Node("early", null);
-		try (RecordedLog log = new RecordedLog("io.membership.channel", Level.WARN)) {
-			caughtUp("joiner", early);
-			this.world.await(early.channel.catchUp(LONG));
-			this.world.await(early.channel.catchUp(LONG));
-			assertThat(log.messages()).hasSize(hadState ? 0 : 1)
-				.allMatch((line) -> line.contains("Call catchUp right after open"));
-		}
+	void membersThatHaveOnlyOpenedTheChannelDoNotPassOnAnEmptyCopy(boolean onEventLoop) {
+		this.settings = (config) -> onEventLoop ? config.withEventLoop() : config;
+		Node holder = holder();
+		holder.broken = true;
+		Node first = new Node("first", holder);
+		new Node("second", holder);
+		Node third = new Node("third", first);
+		CompletableFuture<Boolean> result = third.channel.catchUp(LONG);
+		run(10);
+		assertThat(result).isNotDone();
+		holder.broken = false;
+		assertThat(this.world.await(result)).isTrue();
+		assertThat(third.words).contains("old");
+	}
+
+	@Test
+	void aPreloadedStateIsPassedOnWithoutAnyCallOrChange() {
+		Node founder = new Node("founder", null);
+		founder.words.add("loaded");
+		assertThat(caughtUp("joiner", founder).words).containsExactly("loaded");
+	}
+
+	@Test
+	void aLateFirstCallStillLearnsWhetherTheClusterHadAState() {
+		Node founder = new Node("founder", null);
+		Node joiner = new Node("joiner", founder);
+		run(5);
+		assertThat(this.world.await(founder.channel.catchUp(LONG))).isFalse();
+		assertThat(this.world.await(founder.channel.catchUp(LONG))).isTrue();
+		founder.member.stop();
+		assertThat(this.world.await(joiner.channel.catchUp(LONG))).isTrue();
+		assertThat(this.world.await(joiner.channel.catchUp(LONG))).isFalse();
+	}
+
+	@Test
+	void anOlderMemberWithoutTheStateWaitsForOneThatRefreshesItsCopy() {
+		Node older = new Node("older", null);
+		Channels.of(older.member.cluster()).open(StateChannelConfig.of("other"), older);
+		older.channel.close();
+		Node holder = new Node("holder", older);
+		run(1);
+		holder.words.add("old");
+		older.member.pause(Duration.ofMillis(200));
+		holder.channel.catchUp(LONG);
+		older.open();
+		assertThat(this.world.await(older.channel.catchUp(LONG))).isTrue();
+		assertThat(older.words).contains("old");
+	}
+
+	@Test
+	void aCallDoesNotTimeOutWhileTheMemberSearchesForItsCluster() {
+		Node seed = holder();
+		seed.member.pause(Duration.ofSeconds(4));
+		Node joiner = new Node(this.world.start("joiner", (config) -> config.withMemberlist(
+				(gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of(seed.member.joinAddress()))))));
+		assertThat(this.world.await(joiner.channel.catchUp(SHORT))).isTrue();
+		assertThat(joiner.words).contains("old");
 	}
 
 	/** A lone member with jobs only writes, and first catches up when a peer appears. */
@@ -132,7 +179,7 @@ class CatchUpTests {
 		Node other = history.equals("exchanged") ? new Node("other", founder) : caughtUp("other", founder);
 		run(5);
 		Node tested = history.equals("wrote alone") ? founder : other;
-		Node broken = new Node("broken", tested);
+		Node broken = caughtUp("broken", tested);
 		broken.broken = true;
 		run(1);
 		((tested == founder) ? other : founder).member.stop();
@@ -243,8 +290,7 @@ class CatchUpTests {
 		Channels.of(younger.member.cluster()).open(StateChannelConfig.of("other"), younger);
 		younger.channel.close();
 		run(5);
-		younger.words.add("old");
-		younger.open();
+		fetchUnnoticed(younger, holder, older);
 		holder.member.stop();
 		assertThat(this.world.await(result)).isTrue();
 		assertThat(older.words).contains("old");
@@ -311,6 +357,16 @@ class CatchUpTests {
 		caughtUp("raised", holder);
 	}
 
+	/** Lets a member fetch the state from a broken holder while another is paused. */
+	private void fetchUnnoticed(Node node, Node holder, Node paused) {
+		paused.member.pause(Duration.ofMillis(100));
+		holder.broken = false;
+		node.open();
+		this.world.advance(Duration.ofMillis(90));
+		assertThat(node.words).contains("old");
+		holder.broken = true;
+	}
+
 	private static long exchanges(List<Node> nodes) {
 		return nodes.stream().mapToLong((node) -> node.channel.metrics().count(Counter.EXCHANGES)).sum();
 	}
@@ -367,6 +423,11 @@ class CatchUpTests {
 			if (seed != null) {
 				world.await(this.member.join(seed.member));
 			}
+			open();
+		}
+
+		Node(SimulatedMember member) {
+			this.member = member;
 			open();
 		}
 

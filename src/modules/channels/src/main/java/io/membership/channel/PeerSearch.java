@@ -1,0 +1,261 @@
+package io.membership.channel;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
+
+import io.membership.ClusterMember;
+import io.membership.gossip.internal.node.ExtensionHost;
+import io.membership.internal.MemberDetails;
+import io.membership.internal.runtime.Cancellable;
+import io.membership.internal.runtime.LruMap;
+import io.membership.internal.runtime.NodeRuntime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a member that has the state of a channel, for a {@link CatchUp} or a
+ * {@link Handover}. Requests are small, so they are repeated with one member after
+ * another until one answers: a member may be gone, or not know this one yet. Only the
+ * first answer leads to a transfer. Confined to the event loop.
+ */
+final class PeerSearch {
+
+	/** Sorts older members first. */
+	static final Comparator<ClusterMember> BY_AGE = Comparator
+		.comparingLong((ClusterMember each) -> MemberDetails.of(each).runId())
+		.thenComparing(ClusterMember::name);
+
+	/** The delay between requests grows by this step, up to ten steps. */
+	private static final long BACKOFF_STEP_NANOS = 30_000_000L;
+
+	private static final int MAX_BACKOFF_STEPS = 10;
+
+	private static final int MAX_REMEMBERED_REQUESTS = 1024;
+
+	private static final int MAX_CONCURRENT_REQUESTS = 16;
+
+	/** Time for a transfer, after which another one is requested. */
+	private static final long TRANSFER_TIMEOUT_NANOS = 3_000_000_000L;
+
+	/**
+	 * Asking all members can take longer than one search. After a timeout, a search that
+	 * starts this soon after the latest refusal skips the members that have refused.
+	 */
+	private static final long RESUME_WINDOW_NANOS = 3_000_000_000L;
+
+	private final NodeRuntime runtime;
+
+	private final ExtensionHost host;
+
+	private final StateCalls stateCalls;
+
+	private final Supplier<List<ClusterMember>> candidates;
+
+	private final ObjLongConsumer<ClusterMember> requestSender;
+
+	private final Runnable onAllDeclined;
+
+	/** The members that were asked, by the number of the exchange. */
+	private final Map<Long, String> membersByExchange = new LruMap<>(MAX_REMEMBERED_REQUESTS);
+
+	private final Set<String> unanswered = new HashSet<>();
+
+	private final Set<String> declined = new HashSet<>();
+
+	/** The member of the latest transfer, which is asked for the next page. */
+	private @Nullable String partner;
+
+	private boolean running;
+
+	private boolean transferring;
+
+	private Cancellable timer = Cancellable.NONE;
+
+	private int requestCount;
+
+	private int randomOffset;
+
+	private long supportDeadlineNanos;
+
+	private long lastRefusalAtNanos;
+
+	/** The candidates are sorted, and the search begins in their first half. */
+	PeerSearch(ExtensionHost host, StateCalls stateCalls, Supplier<List<ClusterMember>> candidates,
+			ObjLongConsumer<ClusterMember> requestSender, Runnable onAllDeclined) {
+		this.runtime = host.nodeContext().runtime();
+		this.host = host;
+		this.stateCalls = stateCalls;
+		this.candidates = candidates;
+		this.requestSender = requestSender;
+		this.onAllDeclined = onAllDeclined;
+	}
+
+	/**
+	 * Starts or continues the search.
+	 * @param supportWaitNanos how long to wait for candidates that are not known to
+	 * support channels. They are never asked, but their support may become known late
+	 */
+	void start(long supportWaitNanos) {
+		long now = this.runtime.nanoTime();
+		if (now - this.lastRefusalAtNanos > RESUME_WINDOW_NANOS) {
+			this.declined.clear();
+		}
+		this.supportDeadlineNanos = now + supportWaitNanos;
+		if (!this.running) {
+			this.running = true;
+			this.randomOffset = this.runtime.random().nextInt(Integer.MAX_VALUE);
+		}
+		if (!this.transferring) {
+			retryAfter(0);
+		}
+	}
+
+	/** Stops asking, but remembers the refusals for a search that follows soon. */
+	void suspend() {
+		this.running = false;
+		this.transferring = false;
+		this.partner = null;
+		this.timer.cancel();
+		this.requestCount = 0;
+		this.membersByExchange.clear();
+		this.unanswered.clear();
+	}
+
+	void finish() {
+		suspend();
+		this.declined.clear();
+	}
+
+	/** Returns whether the current search has started this exchange with this member. */
+	boolean owns(long exchange, String member) {
+		return member.equals(this.membersByExchange.get(exchange));
+	}
+
+	boolean isTransferring() {
+		return this.transferring;
+	}
+
+	/** Accepts the answer of a member, unless a transfer is in progress. */
+	boolean tryBeginTransfer(String member) {
+		if (this.transferring) {
+			return false;
+		}
+		this.partner = member;
+		extendTransfer();
+		return true;
+	}
+
+	/** Restarts the timeout of the transfer, because it has made progress. */
+	void extendTransfer() {
+		this.transferring = true;
+		postponeRequests();
+	}
+
+	void postponeRequests() {
+		retryAfter(TRANSFER_TIMEOUT_NANOS);
+	}
+
+	/** Ends the transfer, and asks the same member for another one. */
+	void requestNextPage() {
+		this.transferring = false;
+		retryAfter(0);
+	}
+
+	/**
+	 * Asks two new members for each one that declines, so that a large cluster in which
+	 * few have the channel takes few round trips.
+	 */
+	void onDeclined(long exchange, String member) {
+		if (!owns(exchange, member) || !this.declined.add(member)) {
+			return;
+		}
+		this.unanswered.remove(member);
+		this.lastRefusalAtNanos = this.runtime.nanoTime();
+		if (!this.transferring && !finishIfAllDeclined()) {
+			peersToAsk().stream()
+				.filter((peer) -> !this.unanswered.contains(peer.name()))
+				.limit((this.unanswered.size() + 1 < MAX_CONCURRENT_REQUESTS) ? 2 : 1)
+				.toList()
+				.forEach(this::ask);
+		}
+	}
+
+	/** Forgets that a member has declined, because it has the state now. */
+	void reconsider(String member) {
+		this.declined.remove(member);
+	}
+
+	/**
+	 * Asks the members that have declined again if one that has not declined is gone.
+	 * They may have fetched the state from it since.
+	 */
+	void onMemberGone(String member) {
+		if (this.unanswered.remove(member)) {
+			this.declined.clear();
+		}
+	}
+
+	/** Returns the names of a few members that may have the state. */
+	List<String> pendingMembers() {
+		return peersToAsk().stream().limit(3).map(ClusterMember::name).toList();
+	}
+
+	private void retryAfter(long delayNanos) {
+		this.timer.cancel();
+		this.timer = this.runtime.schedule(delayNanos, this::retry);
+	}
+
+	private void retry() {
+		// A slow local state must not look like a silent peer, or each further transfer
+		// would add a snapshot to the work that is pending.
+		if (this.transferring && this.stateCalls.isDifferencePending()) {
+			extendTransfer();
+			return;
+		}
+		// After a timeout, another member gets its turn.
+		this.partner = this.transferring ? null : this.partner;
+		this.transferring = false;
+		if (finishIfAllDeclined()) {
+			return;
+		}
+		List<ClusterMember> peers = peersToAsk();
+		if (!peers.isEmpty()) {
+			int next = (this.randomOffset % ((peers.size() + 1) / 2) + this.requestCount) % peers.size();
+			ask(peers.stream().filter((peer) -> peer.name().equals(this.partner)).findAny().orElse(peers.get(next)));
+		}
+		this.partner = null;
+		retryAfter(BACKOFF_STEP_NANOS * Math.min(++this.requestCount, MAX_BACKOFF_STEPS));
+	}
+
+	private void ask(ClusterMember peer) {
+		long exchange = this.runtime.random().nextLong();
+		this.membersByExchange.put(exchange, peer.name());
+		this.unanswered.add(peer.name());
+		this.requestSender.accept(peer, exchange);
+	}
+
+	private List<ClusterMember> peersToAsk() {
+		return this.candidates.get()
+			.stream()
+			.filter((peer) -> !this.declined.contains(peer.name()) && this.host.isSupportedBy(peer.name()))
+			.toList();
+	}
+
+	private boolean finishIfAllDeclined() {
+		boolean waitsForSupport = this.runtime.nanoTime() - this.supportDeadlineNanos < 0;
+		boolean allDeclined = this.candidates.get()
+			.stream()
+			.map(ClusterMember::name)
+			.allMatch((name) -> this.declined.contains(name) || !(waitsForSupport || this.host.isSupportedBy(name)));
+		if (allDeclined) {
+			finish();
+			this.onAllDeclined.run();
+		}
+		return allDeclined;
+	}
+
+}
