@@ -19,6 +19,11 @@ spec:
         - podSelector:
             matchLabels:
               membership.io/cluster: "orders"
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/name: "orders"
+              app.kubernetes.io/instance: "orders"
+              app.kubernetes.io/component: member
       ports:
         - {port: 7946, protocol: UDP}
         - {port: 7946, protocol: TCP}
@@ -48,6 +53,22 @@ spec:
   publishNotReadyAddresses: true
   selector:
     membership.io/cluster: "orders"
+  ports:
+    - {name: gossip-udp, port: 7946, protocol: UDP}
+    - {name: gossip-tcp, port: 7946, protocol: TCP, appProtocol: tcp}
+---
+# More seeds: the pods of this application. If the cluster name changes, the old pods refuse the new ones and the rollout halts.
+apiVersion: v1
+kind: Service
+metadata:
+  name: orders-peers
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: "orders"
+    app.kubernetes.io/instance: "orders"
+    app.kubernetes.io/component: member
   ports:
     - {name: gossip-udp, port: 7946, protocol: UDP}
     - {name: gossip-tcp, port: 7946, protocol: TCP, appProtocol: tcp}
@@ -144,7 +165,7 @@ spec:
             - name: "MEMBERSHIP_ENCRYPTION_REQUIRED"
               value: "true"
             - name: "MEMBERSHIP_JOIN"
-              value: "orders-gossip:7946"
+              value: "orders-gossip:7946,orders-peers:7946"
             - name: "POD_IP"
               valueFrom:
                 fieldRef:
@@ -152,7 +173,7 @@ spec:
             - name: "SERVER_PORT"
               value: "8080"
           startupProbe:
-            failureThreshold: 60
+            failureThreshold: 90
             httpGet:
               path: /actuator/health/liveness
               port: http

@@ -23,7 +23,7 @@ extraPorts: []
 # The defaults request the actuator's health groups, and follow the ports and the context path in env.
 livenessProbe: {}
 readinessProbe: {}
-# Defaults to the check of the liveness probe, for up to two minutes.
+# Defaults to the check of the liveness probe, for up to three minutes. Finding the cluster can take one of them.
 startupProbe: {}
 
 # Releases in one namespace with the same value form one cluster. Defaults to the application's name.

@@ -18,6 +18,12 @@ app.kubernetes.io/name: {{ include "membership.name" . | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end }}
 
+{{/* Selects the members of this release, whichever cluster they were started for. */}}
+{{- define "membership.memberSelector" -}}
+{{ include "membership.releaseSelector" . }}
+app.kubernetes.io/component: member
+{{- end }}
+
 {{- define "membership.keySecret" -}}
 {{ .Values.encryption.existingSecret | default (printf "%s-gossip" (include "membership.cluster" .)) }}
 {{- end }}
@@ -91,7 +97,7 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
   "JDK_JAVA_OPTIONS" "-XX:+ExitOnOutOfMemoryError"
   "SERVER_PORT" $ports.http
   "MEMBERSHIP_BINDPORT" $ports.gossip
-  "MEMBERSHIP_JOIN" (printf "%s-gossip:%d" (include "membership.name" .) (int $ports.gossip))
+  "MEMBERSHIP_JOIN" (printf "%[1]s-gossip:%[2]d,%[1]s-peers:%[2]d" (include "membership.name" .) (int $ports.gossip))
   "MEMBERSHIP_CLUSTERNAME" (printf "%s.%s" (include "membership.cluster" .) .Release.Namespace)
   "MEMBERSHIP_ENCRYPTION_REQUIRED" true
   "MEMBERSHIP_ENCRYPTION_KEYS" (dict "secretKeyRef" (dict "name" (include "membership.keySecret" .) "key" "key")) }}

@@ -1,5 +1,5 @@
 {{- /* A selector is immutable, so removing a label would break the upgrade of existing releases. */}}
-{{- $selector := printf "%s\napp.kubernetes.io/component: member" (include "membership.releaseSelector" .) }}
+{{- $selector := include "membership.memberSelector" . }}
 {{- $labels := merge (fromYaml $selector) (include "membership.clusterSelector" . | fromYaml) (.Values.podLabels | default dict) }}
 {{- $ports := include "membership.ports" . | fromJson }}
 {{- $probed := hasKey $ports "management" | ternary "management" "http" }}
@@ -66,7 +66,7 @@ spec:
           envFrom: {{- toYaml . | nindent 12 }}
           {{- end }}
           startupProbe:
-            {{- $started := merge (dict "periodSeconds" 2 "failureThreshold" 60) (pick $liveness "httpGet" "tcpSocket" "exec" "grpc") }}
+            {{- $started := merge (dict "periodSeconds" 2 "failureThreshold" 90) (pick $liveness "httpGet" "tcpSocket" "exec" "grpc") }}
             {{- include "membership.probe" (list $started .Values.startupProbe) | nindent 12 }}
           livenessProbe: {{- toYaml $liveness | nindent 12 }}
           {{- $ready := dict "httpGet" (merge (dict "path" (print $health "readiness")) $request) }}

@@ -13,6 +13,8 @@ spec:
     - from:
         - podSelector:
             matchLabels: {{- include "membership.clusterSelector" . | nindent 14 }}
+        - podSelector:
+            matchLabels: {{- include "membership.memberSelector" . | nindent 14 }}
         {{- with .Values.networkPolicy.additionalPeers }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

@@ -12,6 +12,19 @@ spec:
     - {name: gossip-udp, port: {{ $ports.gossip }}, protocol: UDP}
     - {name: gossip-tcp, port: {{ $ports.gossip }}, protocol: TCP, appProtocol: tcp}
 ---
+# More seeds: the pods of this application. If the cluster name changes, the old pods refuse the new ones and the rollout halts.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "membership.name" . }}-peers
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector: {{- include "membership.memberSelector" . | nindent 4 }}
+  ports:
+    - {name: gossip-udp, port: {{ $ports.gossip }}, protocol: UDP}
+    - {name: gossip-tcp, port: {{ $ports.gossip }}, protocol: TCP, appProtocol: tcp}
+---
 # For the clients of the application.
 apiVersion: v1
 kind: Service

@@ -90,7 +90,7 @@ class HelmChartTests {
 
 		assertThat(properties.encryption().required()).isTrue();
 		assertThat(Base64.getDecoder().decode(properties.encryption().keys().get(0))).hasSize(32);
-		assertThat(properties.join()).containsExactly("orders-gossip:7946");
+		assertThat(properties.join()).containsExactly("orders-gossip:7946", "orders-peers:7946");
 		assertThat(container(pod).at("/lifecycle/preStop/sleep/seconds").asInt()).isEqualTo(5);
 		assertThat(get("deployment/orders").at("/spec/strategy/rollingUpdate/maxUnavailable")).hasToString("0");
 		assertThat(pod.at("/spec/topologySpreadConstraints").findValuesAsString("topologyKey"))
@@ -153,6 +153,19 @@ class HelmChartTests {
 	}
 
 	@Test
+	void afterAChangeOfTheClusterTheOldPodsAreSeedsAndStillReachEachOther() {
+		install("orders", "replicas=1");
+		pods("orders", 1);
+		helm("upgrade", "orders", CHART, "--reuse-values", "--set", "cluster=shop");
+		List<JsonNode> pods = pods("orders", 2);
+
+		assertThat(selected("networkpolicy/orders", "/spec/ingress/0/from/1/podSelector/matchLabels"))
+			.isEqualTo(selected("service/orders-peers", "/spec/selector"))
+			.isEqualTo(names(pods));
+		assertThat(get("service/orders-peers").at("/spec/publishNotReadyAddresses").asBoolean()).isTrue();
+	}
+
+	@Test
 	void envReplacesTheVariablesOfTheChartInAnySpelling() {
 		kubectl("create", "secret", "generic", "own", "--from-literal=keys=new,old");
 		install("orders", "replicas=1", "env.MEMBERSHIP_JOIN=stock-gossip:7000", "env.MEMBERSHIP_CLUSTER_NAME=shop",
@@ -183,7 +196,7 @@ class HelmChartTests {
 		assertThat(container(pod).findValues("httpGet")).hasSize(3)
 			.allSatisfy((probe) -> assertThat(port(pod, probe.path("port").asString())).isEqualTo(probed));
 		assertThat(properties.bindPort()).isEqualTo(gossip);
-		assertThat(properties.join()).containsExactly("orders-gossip:" + gossip);
+		assertThat(properties.join()).containsExactly("orders-gossip:" + gossip, "orders-peers:" + gossip);
 		assertThat(policy.path(0).findValues("port")).map(JsonNode::asInt).containsOnly(gossip);
 		assertThat(policy.path(1).findValues("port")).map(JsonNode::asInt).containsOnly(http);
 	}

@@ -42,7 +42,7 @@ class HelmDependencyTests {
 					"HorizontalPodAutoscaler/shop-orders");
 		assertThat(resources).filteredOn((resource) -> resource.path("kind").asString().equals("Deployment"))
 			.allSatisfy((deployment) -> assertThat(deployment.findValuesAsString("value"))
-				.contains(deployment.at("/metadata/name").asString() + "-gossip:7946"))
+				.contains("%1$s-gossip:7946,%1$s-peers:7946".formatted(deployment.at("/metadata/name").asString())))
 			.extracting((deployment) -> deployment.at("/spec/selector"))
 			.doesNotHaveDuplicates();
 	}

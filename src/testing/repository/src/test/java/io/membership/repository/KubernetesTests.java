@@ -59,7 +59,11 @@ class KubernetesTests {
 		MembershipProperties properties = bound(environment);
 
 		assertThat(properties.join())
-			.containsExactly(manifest("Service").at("/metadata/name").asString() + ":" + properties.bindPort());
+			.containsExactlyElementsOf(this.manifests.stream()
+				.filter((it) -> it.at("/spec/publishNotReadyAddresses").asBoolean(false))
+				.map((it) -> it.at("/metadata/name").asString() + ":" + properties.bindPort())
+				.toList())
+			.hasSize(2);
 		assertThat(properties.encryption().keys()).containsExactly("a-key");
 		assertThat(properties.encryption().required()).isTrue();
 		assertThat(properties.clusterName()).isEqualTo("orders.default");
