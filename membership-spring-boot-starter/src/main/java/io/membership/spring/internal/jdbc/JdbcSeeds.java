@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,6 +19,7 @@ import javax.sql.DataSource;
 
 import io.membership.Addresses;
 import io.membership.ConfigException;
+import io.membership.gossip.Diagnosis;
 import io.membership.internal.runtime.Futures;
 import io.membership.seeds.internal.AnnouncingSeedProvider;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,9 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 	private final AtomicLong failureCount = new AtomicLong();
 
 	private volatile boolean lastWriteFailed;
+
+	/** The finding that another member has this one's address, or else empty. */
+	private volatile List<Diagnosis.Provider> sharedAddress = List.of();
 
 	private @Nullable Announcement announcement;
 
@@ -112,6 +117,11 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 	}
 
 	@Override
+	public List<Diagnosis.Provider> answers() {
+		return this.sharedAddress;
+	}
+
+	@Override
 	public long backgroundFailures() {
 		return this.failureCount.get();
 	}
@@ -151,7 +161,10 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 	private @Nullable Exception refreshRowAndReschedule(Announcement own) {
 		Duration interval = this.rowTimeToLive.dividedBy(3);
 		try {
+			// Before the first write, the row may be that of a crashed predecessor.
+			reportSharedAddress(own.address, own.written && this.table.hasOtherMemberAt(own.name, own.address));
 			this.table.refreshRow(own.name, own.address, this.rowTimeToLive);
+			own.written = true;
 			if (this.lastWriteFailed) {
 				logger.info("Wrote the address of this member to the {} after earlier failures", this.description);
 			}
@@ -166,6 +179,21 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 			scheduleRefresh(own,
 					(this.lastWriteFailed && RETRY_DELAY.compareTo(interval) < 0) ? RETRY_DELAY : interval);
 		}
+	}
+
+	private void reportSharedAddress(String address, boolean shared) {
+		if (!shared) {
+			this.sharedAddress = List.of();
+			return;
+		}
+		String problem = "another member also advertises " + address
+				+ ", so they cannot reach each other. Set membership.advertise-address to the address of the host";
+		if (this.sharedAddress.isEmpty()) {
+			logger.warn("According to the {}, {}", this.description, problem);
+		}
+		this.failureCount.incrementAndGet();
+		this.sharedAddress = List
+			.of(new Diagnosis.Provider(this.description, 0, new Diagnosis.Attempt(Instant.now(), problem)));
 	}
 
 	private void reportFailure(String action, String consequence, Exception ex) {
@@ -222,6 +250,8 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 		private final String address;
 
 		private @Nullable Future<?> nextRefresh;
+
+		private boolean written;
 
 		private Announcement(String name, String address) {
 			this.name = name;

@@ -57,6 +57,13 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 		});
 	}
 
+	/** Returns whether the row of an address has the name of another member. */
+	boolean hasOtherMemberAt(String name, String address) throws SQLException {
+		return withConnection((connection) -> queryForLong(connection,
+				"SELECT COUNT(*) FROM %T WHERE CLUSTER_NAME = ? AND ADDRESS = ? AND MEMBER_NAME <> ?", this.clusterName,
+				address, truncateName(name))) > 0;
+	}
+
 	/** Writes the row of a member, and deletes the long-expired rows of all clusters. */
 	void refreshRow(String name, String address, Duration expiry) throws SQLException {
 		withConnection((connection) -> {
