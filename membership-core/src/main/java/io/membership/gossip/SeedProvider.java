@@ -9,8 +9,8 @@ import java.util.List;
  * Called for the first join, and again for every retry and periodic rejoin. The addresses
  * are joined together with the configured {@linkplain MemberlistConfig#seeds() seeds}.
  * Calls never overlap. The member waits up to five seconds for a call; a later result is
- * used for the next attempt. An exception is logged as a rate-limited warning and treated
- * as an empty result.
+ * used for the next attempt. An exception is logged as a rate-limited warning. Throw one
+ * if the addresses are unknown, because an empty result means that there are none.
  *
  * @since 0.1.0
  */

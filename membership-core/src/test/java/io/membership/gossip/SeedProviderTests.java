@@ -6,12 +6,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 import ch.qos.logback.classic.Level;
+import io.membership.gossip.internal.CompositeSeedProvider;
 import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.internal.netty.NettyTransportFactory;
@@ -137,7 +140,64 @@ class SeedProviderTests {
 			.allSatisfy((line) -> assertThat(line).contains("bad\\nINFO forged").doesNotContain("\n"));
 		problem.set(null);
 		this.cluster.advance(A_ROUND);
-		assertThat(this.log.messagesAt(Level.INFO)).containsExactly("The seed provider answers again");
+		assertThat(this.log.messagesAt(Level.INFO)).singleElement().asString().endsWith("has recovered");
+	}
+
+	@Test
+	void eachProviderIsReportedAndCountedSeparately() {
+		this.cluster.start("seed");
+		CompositeSeedProvider both = () -> List.<SeedProvider>of(() -> {
+			this.calls.incrementAndGet();
+			throw new IOException("down");
+		}, () -> List.of("10.0.0.1:7946"));
+		SimulatedMember member = this.cluster.startMemberlist("member",
+				(config) -> config.withSeeds((seeds) -> seeds.withProvider(both)));
+		this.cluster.await("joined", this.cluster::agreed, Duration.ofSeconds(1));
+		assertThat(this.cluster.await(member.memberlist().diagnose()).providers())
+			.extracting((provider) -> provider.last().error())
+			.containsExactly("java.io.IOException: down", null);
+		assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.SEED_PROVIDER_FAILURES))
+			.isEqualTo(this.calls.get());
+		assertThat(warnings()).hasSize(1);
+	}
+
+	@Test
+	void aFailingProviderBesideAnEmptyOneDoesNotShowThatTheMemberIsFirst() {
+		SimulatedMember failing = startOnLoopback("failing",
+				(CompositeSeedProvider) () -> List.<SeedProvider>of(List::of, () -> {
+					throw new IOException("down");
+				}));
+		SimulatedMember empty = startOnLoopback("empty",
+				(CompositeSeedProvider) () -> List.<SeedProvider>of(List::of, ArrayList::new));
+		this.cluster.advance(Duration.ofSeconds(8));
+		assertThat(InternalMemberlist.of(empty.memberlist()).arrivalState()).isEqualTo(ArrivalState.FIRST);
+		assertThat(InternalMemberlist.of(failing.memberlist()).arrivalState()).isEqualTo(ArrivalState.SEARCHING);
+	}
+
+	@Test
+	void overlappingRunsShareACallAndAllEnd() {
+		CompletableFuture<Void> announced = new CompletableFuture<>();
+		SeedProvider slow = () -> List.of("127.0.0.1:" + this.calls.incrementAndGet());
+		SimulatedMember member = startOnLoopback("member", new CompositeSeedProvider() {
+
+			@Override
+			public List<SeedProvider> parts() {
+				return List.of(slow);
+			}
+
+			@Override
+			public CompletableFuture<?> whenAnnounced(SeedProvider part) {
+				return announced;
+			}
+
+		});
+		this.cluster.advance(Duration.ofSeconds(4));
+		MemberlistMetrics metrics = InternalMemberlist.of(member.memberlist()).metrics();
+		assertThat(metrics.count(Counter.REJOIN_ATTEMPTS)).isZero();
+		assertThat(this.calls).hasValue(0);
+		announced.complete(null);
+		this.cluster.await("all runs end", () -> metrics.count(Counter.REJOIN_ATTEMPTS) >= 3, Duration.ofMillis(500));
+		assertThat(this.calls).hasValue(1);
 	}
 
 	@Test
@@ -207,6 +267,14 @@ class SeedProviderTests {
 			this.calls.incrementAndGet();
 			return provider.seeds();
 		})));
+	}
+
+	/** Starts a member on loopback, which need not wait for the grace. */
+	private SimulatedMember startOnLoopback(String name, SeedProvider provider) {
+		return this.cluster.startMemberlist(name,
+				(config) -> config
+					.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0))
+					.withSeeds((seeds) -> seeds.withProvider(provider).withGrace(Duration.ofSeconds(10))));
 	}
 
 	private static Memberlist real(String name, NettyTransportFactory transports, List<String> seeds,

@@ -16,8 +16,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
-import io.membership.gossip.SeedProvider;
-import io.membership.seeds.internal.CompositeSeedProvider;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -197,7 +195,7 @@ class DnsNamesTests {
 
 	@Test
 	@Tag("ci")
-	void neitherHangingHostsOfAServiceNorAHangingProviderWithholdAnAddress() throws Exception {
+	void hangingHostsOfAServiceDoNotWithholdAnAddress() throws Exception {
 		CompletableFuture<List<String>> hanging = new CompletableFuture<>();
 		DnsSeeds dns = new DnsSeeds("_gossip._tcp.orders", 0, true, new DnsLookup() {
 
@@ -214,8 +212,6 @@ class DnsNamesTests {
 		}, () -> POD);
 		try {
 			assertThat(dns.seeds()).containsExactly("10.0.0.1:7946");
-			assertThat(new CompositeSeedProvider(List.<SeedProvider>of(hanging::join, () -> List.of("a"))).seeds())
-				.containsExactly("a");
 		}
 		finally {
 			hanging.complete(List.of());

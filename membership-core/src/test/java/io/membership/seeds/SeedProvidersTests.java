@@ -3,13 +3,8 @@ package io.membership.seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicInteger;
 
-import io.membership.gossip.SeedProvider;
-import io.membership.seeds.internal.CompositeSeedProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-/** Seeds from a file, from a name server, and from several providers. */
+/** Seeds from a file and from a name server. */
 class SeedProvidersTests {
 
 	@TempDir
@@ -54,37 +49,6 @@ class SeedProvidersTests {
 		assertThatExceptionOfType(IOException.class).isThrownBy(() -> new FileSeeds(file).seeds())
 			.withMessageContaining("larger than");
 		assertThatExceptionOfType(IOException.class).isThrownBy(() -> new FileSeeds(this.folder).seeds());
-	}
-
-	@Test
-	void severalProvidersAreCombinedAndAFailingOneDoesNotAffectTheOthers() throws Exception {
-		SeedProvider failing = () -> {
-			throw new IOException("no");
-		};
-		CompositeSeedProvider all = new CompositeSeedProvider(
-				List.of(() -> List.of("a", "b"), failing, () -> Arrays.asList("b", null, "c"), () -> null));
-		assertThat(all.seeds()).containsExactly("a", "b", "c");
-		assertThat(all.seeds()).containsExactly("a", "b", "c");
-		assertThat(new CompositeSeedProvider(List.of()).seeds()).isEmpty();
-		assertThatExceptionOfType(IOException.class)
-			.isThrownBy(() -> new CompositeSeedProvider(List.of(failing, failing)).seeds())
-			.withMessageContaining("no");
-	}
-
-	@Test
-	@Tag("slow")
-	void aLateAnswerIsUsedInTheNextAttempt() throws Exception {
-		CountDownLatch release = new CountDownLatch(1);
-		AtomicInteger calls = new AtomicInteger();
-		CompositeSeedProvider all = new CompositeSeedProvider(List.of(() -> List.of("a"), () -> {
-			calls.incrementAndGet();
-			release.await();
-			return List.of("late");
-		}));
-		assertThat(all.seeds()).containsExactly("a");
-		release.countDown();
-		assertThat(all.seeds()).containsExactly("a", "late");
-		assertThat(calls).hasValue(1);
 	}
 
 	@Test

@@ -430,6 +430,8 @@ public final class MemberlistMetrics {
 		PUSH_PULLS_FAILED,
 		/** Attempts to reach seeds and lost members in the background. */
 		REJOIN_ATTEMPTS,
+		/** Calls of seed providers that have failed or timed out. */
+		SEED_PROVIDER_FAILURES,
 		/** Claims of a known member's name by another address. */
 		NAME_CONFLICTS
 

@@ -1,5 +1,5 @@
 /**
- * Combines the seed providers of the starter and the modules.
+ * Supports the seed providers of the starter and the modules.
  */
 @NullMarked
 package io.membership.seeds.internal;

@@ -9,16 +9,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedProvider;
+import io.membership.gossip.internal.CompositeSeedProvider;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.address.Exposure;
 import io.membership.internal.runtime.Futures;
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SeedResolver {
 
-	/** How long the provider and the name server can delay startup. */
+	/** How long the providers and the name server can delay startup. */
 	private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(1);
 
 	/**
@@ -56,14 +56,31 @@ public final class SeedResolver {
 	/** The open lookups by seed, so that repeated attempts do not accumulate. */
 	private final Map<String, CompletableFuture<Lookup>> pendingLookups = new ConcurrentHashMap<>();
 
-	/** The provider call that was made during startup, until the first join takes it. */
-	private final AtomicReference<@Nullable FutureTask<List<String>>> startupProviderCall = new AtomicReference<>();
+	private final List<SeedProvider> providers;
+
+	/**
+	 * The provider calls that were made during startup, until the first join takes them.
+	 */
+	private final Map<SeedProvider, CompletableFuture<List<String>>> startupCalls = new ConcurrentHashMap<>();
 
 	public SeedResolver(MemberlistConfig config, JoinAddress.Resolver resolver, Executor blockingExecutor) {
 		this.config = config;
 		this.resolver = resolver;
 		this.blockingExecutor = blockingExecutor;
 		this.lookupExecutor = new LimitedExecutor(blockingExecutor, LOOKUP_THREADS);
+		this.providers = Stream.ofNullable(config.seeds().provider())
+			.flatMap(SeedResolver::flatten)
+			.distinct()
+			.toList();
+	}
+
+	private static Stream<SeedProvider> flatten(SeedProvider provider) {
+		return (provider instanceof CompositeSeedProvider composite)
+				? composite.parts().stream().flatMap(SeedResolver::flatten) : Stream.of(provider);
+	}
+
+	List<SeedProvider> providers() {
+		return this.providers;
 	}
 
 	/**
@@ -135,17 +152,17 @@ public final class SeedResolver {
 	 * Resolves the configured and discovered seeds before the member starts, because its
 	 * advertise address depends on the route to them. Blocks for at most a second, and
 	 * leaves it to the first join to report failures.
-	 * @return the addresses resolved by then, those of the provider last
+	 * @return the addresses resolved by then, those of the providers last
 	 */
 	public List<InetSocketAddress> resolveAtStartup() {
 		List<CompletableFuture<Lookup>> lookups = new CopyOnWriteArrayList<>();
 		CompletableFuture<?> all = resolveAll(this.config.seeds().addresses(), lookups);
-		SeedProvider provider = this.config.seeds().provider();
-		if (provider != null) {
-			FutureTask<List<String>> call = new FutureTask<>(provider::seeds);
-			this.startupProviderCall.set(call);
-			all = CompletableFuture.runAsync(call, this.blockingExecutor)
-				.thenCompose((done) -> resolveAll(providedSeedsOrEmpty(call), lookups));
+		for (SeedProvider provider : this.providers) {
+			CompletableFuture<List<String>> call = callProvider(provider);
+			this.startupCalls.put(provider, call);
+			all = CompletableFuture.allOf(all, call.exceptionally((failure) -> List.of())
+				.thenCompose((seeds) -> resolveAll(seeds.stream().limit(SeedSource.MAX_DISCOVERED_SEEDS).toList(),
+						lookups)));
 		}
 		Futures.await(all, STARTUP_TIMEOUT);
 		return lookups.stream()
@@ -154,27 +171,20 @@ public final class SeedResolver {
 			.toList();
 	}
 
-	private static List<String> providedSeedsOrEmpty(FutureTask<List<String>> call) {
-		try {
-			return call.get().stream().limit(SeedSource.MAX_DISCOVERED_SEEDS).toList();
-		}
-		catch (Exception ex) {
-			return List.of();
-		}
-	}
-
 	/**
-	 * Calls the provider, or waits for the call made during startup: a provider may be
-	 * slow and must not be called concurrently. Blocks.
+	 * Calls a provider off the event loop, or returns the call made during startup: a
+	 * provider may be slow and must not be called concurrently.
 	 */
-	List<String> callProvider(SeedProvider provider) throws Exception {
-		FutureTask<List<String>> call = this.startupProviderCall.getAndSet(null);
-		try {
-			return (call != null) ? call.get() : provider.seeds();
-		}
-		catch (ExecutionException ex) {
-			throw (ex.getCause() instanceof Exception cause) ? cause : ex;
-		}
+	CompletableFuture<List<String>> callProvider(SeedProvider provider) {
+		CompletableFuture<List<String>> early = this.startupCalls.remove(provider);
+		return (early != null) ? early : CompletableFuture.supplyAsync(() -> {
+			try {
+				return provider.seeds().stream().filter((seed) -> seed != null && !seed.isBlank()).toList();
+			}
+			catch (Exception ex) {
+				throw new CompletionException(ex);
+			}
+		}, this.blockingExecutor);
 	}
 
 	/**

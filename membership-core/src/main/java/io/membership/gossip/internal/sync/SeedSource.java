@@ -5,28 +5,33 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.membership.Addresses;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.SeedProvider;
+import io.membership.gossip.internal.CompositeSeedProvider;
 import io.membership.gossip.internal.JoinAddress;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.address.Exposure;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.internal.SafeText;
-import io.membership.internal.runtime.AsyncCall;
+import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * Finds the addresses to join: the configured seeds, and those that the
- * {@link SeedProvider} returns. Confined to the event loop, except for the call of the
- * provider itself.
+ * Finds the addresses to join: the configured seeds, and those of each
+ * {@link SeedProvider}. Providers are called concurrently, and runs that overlap share a
+ * call. Confined to the event loop, except for the calls themselves.
  */
 public final class SeedSource {
 
-	/** Timeout after which an attempt ends without the provider's seeds. */
+	/** Timeout after which an attempt ends without a provider's seeds. */
 	static final Duration PROVIDER_TIMEOUT = Duration.ofSeconds(5);
 
 	/**
@@ -44,50 +49,29 @@ public final class SeedSource {
 
 	private static final Logger logger = LoggerFactory.getLogger(SeedSource.class);
 
-	/** Addresses that the provider returned, or why it returned none. */
-	private record ProviderResult(List<String> addresses, @Nullable String failure) {
-	}
-
 	private final NodeContext context;
 
 	private final SeedResolver resolver;
 
 	private final List<String> configuredSeeds;
 
-	private final @Nullable SeedProvider provider;
-
-	private @Nullable Consumer<List<String>> pendingCallback;
-
-	private final AsyncCall providerCall;
-
-	private List<String> seedsReceivedAfterTimeout = List.of();
-
-	private List<String> lastDiscoveredSeeds = List.of();
-
-	private Diagnosis.@Nullable Attempt lastProviderAttempt;
-
-	private long discoveryGeneration;
-
-	private final RateLimit warningLimit = new RateLimit(WARN_INTERVAL);
-
-	private boolean providerFailureLogged;
+	private final List<Provider> providers;
 
 	public SeedSource(NodeContext context, SeedResolver resolver) {
 		this.resolver = resolver;
 		this.context = context;
 		this.configuredSeeds = context.config().seeds().addresses();
-		this.provider = context.config().seeds().provider();
-		this.providerCall = new AsyncCall(context.runtime(), context.runtime().blockingExecutor());
+		this.providers = resolver.providers().stream().map(Provider::new).toList();
 	}
 
 	/** Whether there are neither configured seeds nor a provider. */
 	public boolean isEmpty() {
-		return this.configuredSeeds.isEmpty() && this.provider == null;
+		return this.configuredSeeds.isEmpty() && this.providers.isEmpty();
 	}
 
 	/** Whether the seeds may resolve differently next time, as host names can. */
 	boolean hasDynamicSeeds() {
-		return this.provider != null || this.configuredSeeds.stream().anyMatch(SeedSource::isHostName);
+		return !this.providers.isEmpty() || this.configuredSeeds.stream().anyMatch(SeedSource::isHostName);
 	}
 
 	static boolean isHostName(String address) {
@@ -99,122 +83,28 @@ public final class SeedSource {
 		}
 	}
 
-	/** Returns the configured seeds, and those that the provider found last. */
+	/** Returns the configured seeds, and those that the providers found last. */
 	public List<String> knownSeeds() {
 		Set<String> all = new LinkedHashSet<>(this.configuredSeeds);
-		all.addAll(
-				this.lastDiscoveredSeeds.subList(0, Math.min(MAX_DISCOVERED_SEEDS, this.lastDiscoveredSeeds.size())));
+		this.providers.forEach((provider) -> provider.lastSeeds.stream().limit(MAX_DISCOVERED_SEEDS).forEach(all::add));
 		return List.copyOf(all);
 	}
 
-	/** Returns the last answers of the provider, or of those that it combines. */
+	/** Returns the last answers of the providers. */
 	public List<Diagnosis.Provider> providerResults() {
-		if (this.provider == null) {
-			return List.of();
-		}
-		try {
-			List<Diagnosis.Provider> parts = this.provider.answers();
-			if (!parts.isEmpty()) {
-				return parts;
-			}
-			return (this.lastProviderAttempt != null) ? List.of(new Diagnosis.Provider(this.provider.description(),
-					this.lastDiscoveredSeeds.size(), this.lastProviderAttempt)) : List.of();
-		}
-		catch (Throwable ex) {
-			logProviderFailure(String.valueOf(SafeText.printable(ex)));
-			return List.of();
-		}
+		return this.providers.stream().flatMap((provider) -> provider.results().stream()).toList();
 	}
 
 	/**
-	 * Adds all seeds to a run as its last targets; the configured ones start immediately.
+	 * Adds all seeds to a run as its last targets, each as soon as it is known. The run's
+	 * seeds are incomplete unless every provider answers in time and without an error.
 	 */
 	void addSeedsTo(JoinRun run) {
 		run.addSeeds(this.configuredSeeds);
-		discoverSeeds((addresses) -> {
-			if (this.provider != null && (this.providerFailureLogged || this.providerCall.isInProgress())) {
-				run.markSeedsIncomplete();
-			}
-			run.addSeeds(addresses).finishAddingTargets();
-		});
-	}
-
-	private void discoverSeeds(Consumer<List<String>> done) {
-		if (this.provider == null) {
-			done.accept(List.of());
-			return;
-		}
-		if (this.pendingCallback != null) {
-			done.accept(List.of());
-			return;
-		}
-		this.pendingCallback = done;
-		long generation = ++this.discoveryGeneration;
-		if (this.providerCall.isInProgress()) {
-			// The previous call has not returned, and calls to a provider must not
-			// overlap.
-			completeDiscovery(List.of());
-			return;
-		}
-		SeedProvider asked = this.provider;
-		this.providerCall.<ProviderResult>start(() -> callProvider(asked), this::onProviderResult);
-		this.context.pauseDetector().schedule(PROVIDER_TIMEOUT.toNanos(), () -> {
-			if (generation == this.discoveryGeneration && this.pendingCallback != null) {
-				logProviderFailure("no answer within " + PROVIDER_TIMEOUT.toSeconds() + " s");
-				completeDiscovery(List.of());
-			}
-		});
-	}
-
-	/** Runs off the event loop. A provider error must never stop the retries. */
-	private ProviderResult callProvider(SeedProvider asked) {
-		List<String> discovered = new ArrayList<>();
-		String problem = null;
-		try {
-			for (String address : this.resolver.callProvider(asked)) {
-				if (address != null && !address.isBlank()) {
-					discovered.add(address);
-				}
-			}
-		}
-		catch (Throwable ex) {
-			discovered.clear();
-			problem = String.valueOf(SafeText.printable(ex));
-			logger.debug("The seed provider has failed: {}", SafeText.describe(SafeText.printable(ex)));
-		}
-		return new ProviderResult(discovered, problem);
-	}
-
-	private void onProviderResult(@Nullable ProviderResult answer) {
-		List<String> discovered = (answer != null) ? answer.addresses() : List.of();
-		String failure = (answer != null) ? answer.failure() : "out of memory";
-		this.lastDiscoveredSeeds = discovered;
-		this.lastProviderAttempt = new Diagnosis.Attempt(this.context.runtime().wallClock(),
-				(failure != null) ? SafeText.of(failure) : null);
-		if (failure != null) {
-			logProviderFailure(failure);
-		}
-		else if (this.providerFailureLogged) {
-			this.providerFailureLogged = false;
-			this.warningLimit.reset();
-			logger.info("The seed provider answers again");
-		}
-		if (this.pendingCallback == null) {
-			this.seedsReceivedAfterTimeout = discovered;
-		}
-		else {
-			completeDiscovery(discovered);
-		}
-	}
-
-	private void completeDiscovery(List<String> discovered) {
-		Consumer<List<String>> done = this.pendingCallback;
-		this.pendingCallback = null;
-		Set<String> all = new LinkedHashSet<>(randomSubsetOf(this.seedsReceivedAfterTimeout));
-		all.addAll(randomSubsetOf(discovered));
-		this.seedsReceivedAfterTimeout = List.of();
-		if (done != null) {
-			done.accept(List.copyOf(all));
+		OpenRun open = new OpenRun(run, new ArrayList<>(this.providers));
+		this.providers.forEach((provider) -> provider.ask(open));
+		if (this.providers.isEmpty()) {
+			run.finishAddingTargets();
 		}
 	}
 
@@ -231,13 +121,137 @@ public final class SeedSource {
 		return some.subList(0, count);
 	}
 
-	private void logProviderFailure(String problem) {
-		if (!this.warningLimit.tryAcquire(this.context.now())) {
-			logger.debug("The seed provider still fails: {}", SafeText.of(problem));
-			return;
+	/** A run, and the providers that it still waits for. */
+	private record OpenRun(JoinRun run, List<Provider> awaited) {
+
+		void onAnswer(Provider provider, List<String> seeds, boolean complete) {
+			if (!complete) {
+				this.run.markSeedsIncomplete();
+			}
+			this.run.addSeeds(seeds);
+			this.awaited.remove(provider);
+			if (this.awaited.isEmpty()) {
+				this.run.finishAddingTargets();
+			}
 		}
-		this.providerFailureLogged = true;
-		logger.warn("The seed provider has failed, continuing with the other seeds: {}", SafeText.of(problem));
+
+	}
+
+	/** One provider, its open call and the runs that wait for it. */
+	private final class Provider {
+
+		private final NodeContext context = SeedSource.this.context;
+
+		private final SeedProvider provider;
+
+		/** Empty during a call only if the call has timed out. */
+		private final List<OpenRun> waitingRuns = new ArrayList<>();
+
+		private final RateLimit warningLimit = new RateLimit(WARN_INTERVAL);
+
+		private @Nullable CompletableFuture<?> openCall;
+
+		/** The answer to a call that had timed out, until the next run takes it. */
+		private List<String> lateSeeds = List.of();
+
+		private List<String> lastSeeds = List.of();
+
+		private Diagnosis.@Nullable Attempt lastAttempt;
+
+		Provider(SeedProvider provider) {
+			this.provider = provider;
+		}
+
+		void ask(OpenRun run) {
+			if (this.openCall != null && this.waitingRuns.isEmpty()) {
+				run.onAnswer(this, List.of(), false);
+				return;
+			}
+			run.run().addSeeds(randomSubsetOf(this.lateSeeds));
+			this.lateSeeds = List.of();
+			this.waitingRuns.add(run);
+			if (this.openCall == null) {
+				startCall();
+			}
+		}
+
+		private void startCall() {
+			CompletableFuture<List<String>> call = whenCallable()
+				.thenCompose((ready) -> SeedSource.this.resolver.callProvider(this.provider));
+			this.openCall = call;
+			call.whenComplete((seeds, failure) -> this.context.runtime().execute(() -> onCallEnded(seeds, failure)));
+			this.context.pauseDetector().schedule(PROVIDER_TIMEOUT.toNanos(), () -> {
+				if (this.openCall == call) {
+					onFailure("no answer within " + PROVIDER_TIMEOUT.toSeconds() + " s");
+				}
+			});
+		}
+
+		/**
+		 * A member on one machine concludes from a single answer that it is the first. If
+		 * it looks only after it has announced itself, two cannot both miss each other.
+		 */
+		private CompletableFuture<?> whenCallable() {
+			return (this.context.config().seeds().provider() instanceof CompositeSeedProvider composite
+					&& Exposure.isOnOneMachine(this.context.config())) ? composite.whenAnnounced(this.provider)
+							: CompletableFuture.completedFuture(null);
+		}
+
+		private void onCallEnded(List<String> seeds, @Nullable Throwable failure) {
+			this.openCall = null;
+			if (failure != null) {
+				Throwable cause = SafeText.printable(Futures.unwrapCompletionException(failure));
+				logger.debug("A seed provider has failed: {}", SafeText.describe(cause));
+				onFailure(String.valueOf(cause));
+				return;
+			}
+			if (this.lastAttempt != null && this.lastAttempt.error() != null) {
+				this.warningLimit.reset();
+				logger.info("The seed provider '{}' has recovered", name());
+			}
+			this.lateSeeds = this.waitingRuns.isEmpty() ? seeds : List.of();
+			answerWaitingRuns(seeds, null);
+		}
+
+		private void onFailure(String problem) {
+			if (!this.waitingRuns.isEmpty()) {
+				this.context.metrics().increment(Counter.SEED_PROVIDER_FAILURES);
+			}
+			logger.atLevel(this.warningLimit.tryAcquire(this.context.now()) ? Level.WARN : Level.DEBUG)
+				.log("The seed provider '{}' has failed: {}", name(), SafeText.of(problem));
+			answerWaitingRuns(List.of(), SafeText.of(problem));
+		}
+
+		private void answerWaitingRuns(List<String> seeds, @Nullable String error) {
+			this.lastSeeds = seeds;
+			this.lastAttempt = new Diagnosis.Attempt(this.context.runtime().wallClock(), error);
+			List<OpenRun> runs = List.copyOf(this.waitingRuns);
+			this.waitingRuns.clear();
+			List<String> subset = randomSubsetOf(seeds);
+			runs.forEach((run) -> run.onAnswer(this, subset, error == null));
+		}
+
+		List<Diagnosis.Provider> results() {
+			List<Diagnosis.Provider> reported = orElse(() -> List.copyOf(this.provider.answers()), List.of());
+			return (!reported.isEmpty() || this.lastAttempt == null) ? reported
+					: List.of(new Diagnosis.Provider(name(), this.lastSeeds.size(), this.lastAttempt));
+		}
+
+		private String name() {
+			return orElse(() -> SafeText.of(this.provider.description()), this.provider.getClass().getName());
+		}
+
+		/** Keeps an error of the application's code from stopping the event loop. */
+		private static <T> T orElse(Supplier<T> call, T fallback) {
+			try {
+				return call.get();
+			}
+			catch (Throwable ex) {
+				logger.debug("A seed provider cannot describe itself: {}", SafeText.describe(SafeText.printable(ex)));
+				return fallback;
+			}
+		}
+
 	}
 
 }

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -30,12 +31,12 @@ class SeedResolverTests {
 	}
 
 	@Test
-	void theFirstJoinGetsTheSameAnswer() throws Exception {
+	void theFirstJoinGetsTheSameAnswer() {
 		SeedProvider provider = () -> List.of("10.0.1." + this.calls.incrementAndGet());
 		SeedResolver resolver = resolver(provider, Runnable::run);
 		resolver.resolveAtStartup();
-		assertThat(resolver.callProvider(provider)).containsExactly("10.0.1.1");
-		assertThat(resolver.callProvider(provider)).containsExactly("10.0.1.2");
+		assertThat(resolver.callProvider(provider).join()).containsExactly("10.0.1.1");
+		assertThat(resolver.callProvider(provider).join()).containsExactly("10.0.1.2");
 	}
 
 	@Test
@@ -45,12 +46,12 @@ class SeedResolverTests {
 		};
 		SeedResolver resolver = resolver(provider, Runnable::run);
 		assertThat(resolver.resolveAtStartup()).hasSize(1);
-		assertThatExceptionOfType(IOException.class).isThrownBy(() -> resolver.callProvider(provider))
-			.withMessage("no file");
+		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> resolver.callProvider(provider).join())
+			.withMessageEndingWith("IOException: no file");
 	}
 
 	@Test
-	void aProviderThatTimesOutIsNeitherAwaitedNorCalledTwice() throws Exception {
+	void aProviderThatTimesOutIsNeitherAwaitedNorCalledTwice() {
 		CompletableFuture<List<String>> slow = new CompletableFuture<>();
 		SeedProvider provider = () -> {
 			this.calls.incrementAndGet();
@@ -59,7 +60,7 @@ class SeedResolverTests {
 		SeedResolver resolver = resolver(provider, (task) -> new Thread(task, "provider").start());
 		assertThat(resolver.resolveAtStartup()).hasSize(1);
 		slow.complete(List.of("10.0.0.2"));
-		assertThat(resolver.callProvider(provider)).containsExactly("10.0.0.2");
+		assertThat(resolver.callProvider(provider).join()).containsExactly("10.0.0.2");
 		assertThat(this.calls).hasValue(1);
 	}
 

@@ -1,94 +1,60 @@
 package io.membership.spring.internal.lifecycle;
 
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
-import io.membership.gossip.Diagnosis;
 import io.membership.gossip.SeedProvider;
+import io.membership.gossip.internal.CompositeSeedProvider;
 import io.membership.seeds.internal.AnnouncingSeedProvider;
-import io.membership.seeds.internal.CompositeSeedProvider;
 
 /**
- * Combines the seed providers of a member, and announces it through those that need it.
+ * Lists the seed providers of a member, and announces it through those that need it.
  */
-public final class JoinDiscovery implements SeedProvider, AutoCloseable {
+public final class JoinDiscovery implements CompositeSeedProvider, AutoCloseable {
 
-	private final AtomicLong lookupFailures = new AtomicLong();
-
-	private final SeedProvider combinedProvider;
+	private final List<SeedProvider> parts;
 
 	private final List<AnnouncingSeedProvider> announcingProviders;
 
+	private final Map<SeedProvider, CompletableFuture<?>> announcements = new ConcurrentHashMap<>();
+
 	public JoinDiscovery(List<? extends SeedProvider> providers, List<AnnouncingSeedProvider> announcingProviders) {
-		List<SeedProvider> parts = new ArrayList<>(providers);
-		parts.addAll(announcingProviders);
-		parts.replaceAll((part) -> new FailureCountingProvider(part, this.lookupFailures));
-		this.combinedProvider = (parts.size() == 1) ? parts.get(0) : new CompositeSeedProvider(parts);
+		this.parts = Stream.<SeedProvider>concat(providers.stream(), announcingProviders.stream()).toList();
 		this.announcingProviders = List.copyOf(announcingProviders);
 	}
 
 	@Override
-	public List<String> seeds() throws Exception {
-		return this.combinedProvider.seeds();
+	public List<SeedProvider> parts() {
+		return this.parts;
 	}
 
 	@Override
-	public String description() {
-		return this.combinedProvider.description();
+	public CompletableFuture<?> whenAnnounced(SeedProvider part) {
+		return this.announcingProviders.contains(part)
+				? this.announcements.computeIfAbsent(part, (key) -> new CompletableFuture<>())
+				: CompletableFuture.completedFuture(null);
 	}
 
-	@Override
-	public List<Diagnosis.Provider> answers() {
-		return this.combinedProvider.answers();
-	}
-
-	/**
-	 * Counts the failed lookups and announcements of all providers.
-	 * @return the number since the member was created
-	 */
-	public long failureCount() {
-		return this.lookupFailures.get()
-				+ this.announcingProviders.stream().mapToLong(AnnouncingSeedProvider::backgroundFailures).sum();
+	/** Counts the failed announcements of all providers since the member was created. */
+	public long announcementFailures() {
+		return this.announcingProviders.stream().mapToLong(AnnouncingSeedProvider::backgroundFailures).sum();
 	}
 
 	void announce(String name, InetSocketAddress advertised) {
-		this.announcingProviders.forEach((provider) -> provider.announce(name, advertised));
+		for (AnnouncingSeedProvider provider : this.announcingProviders) {
+			provider.announce(name, advertised);
+			whenAnnounced(provider).complete(null);
+		}
 	}
 
 	@Override
 	public void close() {
+		this.announcements.clear();
 		this.announcingProviders.forEach(AnnouncingSeedProvider::close);
-	}
-
-	/**
-	 * Counts the failures of one provider. {@link CompositeSeedProvider} would hide them
-	 * when another provider finds seeds.
-	 */
-	private record FailureCountingProvider(SeedProvider provider, AtomicLong failures) implements SeedProvider {
-
-		@Override
-		public List<String> seeds() throws Exception {
-			try {
-				return this.provider.seeds();
-			}
-			catch (Exception ex) {
-				this.failures.incrementAndGet();
-				throw ex;
-			}
-		}
-
-		@Override
-		public String description() {
-			return this.provider.description();
-		}
-
-		@Override
-		public List<Diagnosis.Provider> answers() {
-			return this.provider.answers();
-		}
-
 	}
 
 }

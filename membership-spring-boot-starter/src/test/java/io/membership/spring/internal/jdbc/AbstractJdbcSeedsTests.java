@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import com.zaxxer.hikari.HikariDataSource;
 import io.membership.ConfigException;
 import io.membership.MemberStatus;
+import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MergeDelegate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,6 +101,15 @@ abstract class AbstractJdbcSeedsTests {
 		eventually(() -> assertThat(rows()).hasSize(9));
 	}
 
+	/** Otherwise, two members could each read the table before the other has written. */
+	@Test
+	void aMemberOnLoopbackReadsTheTableOnlyAfterWritingItsRow() {
+		AnnotationConfigApplicationContext context = this.members.start(this.pool, ALWAYS,
+				"membership.seeds.retry.enabled=false");
+		assertThat(member(context).diagnose().join().providers()).extracting(Diagnosis.Provider::seeds)
+			.containsExactly(1);
+	}
+
 	@Test
 	@Tag("ci")
 	void theRowsOfCrashedMembersAreDeletedAfterAnHourAndThoseOfLiveMembersAreRefreshed() throws Exception {
@@ -145,6 +155,22 @@ abstract class AbstractJdbcSeedsTests {
 		table.refreshRow("new".repeat(1000), "10.0.0.1:1", Duration.ofMinutes(30));
 		table.deleteRow("old", "10.0.0.1:1");
 		assertThat(rows()).containsExactly("10.0.0.1:1");
+	}
+
+	@Test
+	void aLiveMemberWithTheSameAddressIsReportedButAPredecessorIsNot() throws Exception {
+		SeedTable other = new SeedTable(() -> this.pool, SCHEMA, "orders");
+		other.refreshRow("crashed", "172.17.0.2:7946", Duration.ofMinutes(30));
+		try (JdbcSeeds seeds = new JdbcSeeds(() -> this.pool, SCHEMA, "orders", Duration.ofMillis(300))) {
+			seeds.announce("a", new InetSocketAddress("172.17.0.2", 7946));
+			assertThat(seeds.seeds()).containsExactly("172.17.0.2:7946");
+			assertThat(seeds.answers()).isEmpty();
+			await("the report").until(() -> {
+				other.refreshRow("b", "172.17.0.2:7946", Duration.ofMinutes(30));
+				return seeds.answers().toString().contains("also advertises 172.17.0.2:7946");
+			});
+			eventually(() -> assertThat(seeds.answers()).isEmpty());
+		}
 	}
 
 	@Test

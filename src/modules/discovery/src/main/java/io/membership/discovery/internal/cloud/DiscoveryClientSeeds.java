@@ -1,15 +1,14 @@
 package io.membership.discovery.internal.cloud;
 
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.gossip.SeedProvider;
-import io.membership.internal.SafeText;
+import io.membership.gossip.internal.CompositeSeedProvider;
 import io.membership.seeds.internal.AnnouncingSeedProvider;
-import io.membership.seeds.internal.CompositeSeedProvider;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -19,7 +18,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
  * Finds seeds among the instances that other registries list. A registry knows the HTTP
  * port of an instance, so each member adds its gossip address to its metadata there.
  */
-public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
+public final class DiscoveryClientSeeds implements AnnouncingSeedProvider, CompositeSeedProvider {
 
 	static final String ADDRESS_METADATA_KEY = "membership-address";
 
@@ -30,8 +29,6 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 
 	private final List<String> serviceIds;
 
-	private @Nullable SeedProvider combinedProvider;
-
 	private volatile @Nullable String announcedAddress;
 
 	public DiscoveryClientSeeds(OtherRegistries registries, List<String> serviceIds) {
@@ -40,7 +37,11 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 	}
 
 	@Override
-	public synchronized List<String> seeds() throws Exception {
+	public List<? extends SeedProvider> parts() {
+		return this.registries.discoveryClients().stream().map(Client::new).toList();
+	}
+
+	private List<String> seedsOf(DiscoveryClient client) {
 		if (!this.registries.isServerPortKnown()) {
 			return List.of();
 		}
@@ -48,13 +49,13 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 		if (own != null) {
 			// Publish the address again, because a configuration refresh may have
 			// replaced the registration.
-			this.registries.publishMetadata(ADDRESS_METADATA_KEY, own);
+			publish(own);
 		}
-		if (this.combinedProvider == null) {
-			List<Client> all = this.registries.discoveryClients().stream().map(Client::new).toList();
-			this.combinedProvider = (all.size() == 1) ? all.get(0) : new CompositeSeedProvider(all);
-		}
-		return this.combinedProvider.seeds();
+		return this.registries.withRegisteredNames(this.serviceIds)
+			.stream()
+			.flatMap((service) -> client.getInstances(service).stream())
+			.flatMap((instance) -> Stream.ofNullable(gossipAddressOf(instance)))
+			.toList();
 	}
 
 	private @Nullable String gossipAddressOf(ServiceInstance instance) {
@@ -70,15 +71,14 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 	}
 
 	@Override
-	public String description() {
-		return "discovery client for " + String.join(", ", this.serviceIds);
-	}
-
-	@Override
 	public void announce(String name, InetSocketAddress advertised) {
 		String own = Addresses.formatWithoutScope(advertised);
 		this.announcedAddress = own;
-		this.registries.publishMetadata(ADDRESS_METADATA_KEY, own);
+		publish(own);
+	}
+
+	private synchronized void publish(String address) {
+		this.registries.publishMetadata(ADDRESS_METADATA_KEY, address);
 	}
 
 	@Override
@@ -106,22 +106,12 @@ public final class DiscoveryClientSeeds implements AnnouncingSeedProvider {
 
 		@Override
 		public List<String> seeds() {
-			List<String> seeds = new ArrayList<>();
-			for (String service : DiscoveryClientSeeds.this.registries
-				.withRegisteredNames(DiscoveryClientSeeds.this.serviceIds)) {
-				for (ServiceInstance instance : this.client.getInstances(service)) {
-					String seed = gossipAddressOf(instance);
-					if (seed != null) {
-						seeds.add(seed);
-					}
-				}
-			}
-			return seeds;
+			return seedsOf(this.client);
 		}
 
 		@Override
 		public String description() {
-			return SafeText.of(this.client.description());
+			return this.client.description() + " for " + String.join(", ", DiscoveryClientSeeds.this.serviceIds);
 		}
 
 	}
