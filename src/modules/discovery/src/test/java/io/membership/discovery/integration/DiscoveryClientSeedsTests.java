@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
@@ -54,6 +55,17 @@ class DiscoveryClientSeedsTests {
 					.run((second) -> eventually(
 							() -> assertThat(member(second).count(MemberStatus.ALIVE)).isEqualTo(2)));
 			});
+	}
+
+	@Test
+	void aRandomServerPortDoesNotHideTheSeedsOfARegistryOtherThanEureka() {
+		Registry registry = new Registry(List.of(new Instance("a", Map.of())));
+		new ApplicationContextRunner().withClassLoader(new FilteredClassLoader("com.netflix"))
+			.withPropertyValues("server.port=0")
+			.withBean(DiscoveryClient.class, () -> registry)
+			.run((context) -> assertThat(
+					new DiscoveryClientSeeds(new OtherRegistries(context), List.of("orders")).seeds())
+				.containsExactly("a"));
 	}
 
 	@Test

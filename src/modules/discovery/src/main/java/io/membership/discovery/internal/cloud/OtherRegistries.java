@@ -53,7 +53,8 @@ public final class OtherRegistries {
 	 * not been assigned by then.
 	 */
 	boolean isServerPortKnown() {
-		return this.contextRefreshed || !"0".equals(this.context.getEnvironment().getProperty("server.port"));
+		return this.contextRefreshed || !"0".equals(this.context.getEnvironment().getProperty("server.port"))
+				|| !ClassUtils.isPresent(EUREKA_INFO_MANAGER_CLASS, this.context.getClassLoader());
 	}
 
 	/** Returns {@code false} if the catalog is the only registry. */
