@@ -56,7 +56,7 @@ final class CompositeDelegates {
 	}
 
 	static @Nullable UserDelegate combineUserDelegates(List<UserDelegate> all) {
-		return all.isEmpty() ? null : new CompositeUserDelegate(all);
+		return all.isEmpty() ? null : CompositeUserDelegate.of(all);
 	}
 
 	static @Nullable MetadataDelegate selectMetadataDelegate(List<MetadataDelegate> all) {

@@ -5,23 +5,24 @@ import java.util.List;
 
 import io.membership.gossip.UserDelegate;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.util.ReflectionUtils;
+import org.springframework.util.ClassUtils;
 
 /**
  * Combines several user delegates into one. Each receives every message and the states of
  * other members; the local state can come from only one of them, because the wire format
  * has room for one and only the application can combine two.
  */
-final class CompositeUserDelegate implements UserDelegate {
+sealed class CompositeUserDelegate implements UserDelegate {
 
 	private static final byte[] NO_STATE = new byte[0];
 
-	private final List<UserDelegate> delegates;
+	final List<UserDelegate> delegates;
 
 	private final List<UserDelegate> localStateProviders;
 
-	CompositeUserDelegate(List<UserDelegate> delegates) {
+	private CompositeUserDelegate(List<UserDelegate> delegates) {
 		this.delegates = delegates;
 		this.localStateProviders = delegates.stream().filter(CompositeUserDelegate::overridesLocalState).toList();
 		if (this.localStateProviders.size() > 1) {
@@ -34,6 +35,15 @@ final class CompositeUserDelegate implements UserDelegate {
 		}
 	}
 
+	/**
+	 * Returns a composite that overrides {@code mergeRemoteState} only if a delegate
+	 * does, because that makes startup wait for the cluster's state.
+	 */
+	static UserDelegate of(List<UserDelegate> delegates) {
+		return delegates.stream().anyMatch(CompositeUserDelegate::mayMergeState) ? new Merging(delegates)
+				: new CompositeUserDelegate(delegates);
+	}
+
 	@Override
 	public void message(byte[] message) {
 		CompositeDelegates.notifyEach(this.delegates, (delegate) -> delegate.message(message.clone()));
@@ -44,15 +54,32 @@ final class CompositeUserDelegate implements UserDelegate {
 		return this.localStateProviders.isEmpty() ? NO_STATE : this.localStateProviders.get(0).localState(join);
 	}
 
-	@Override
-	public void mergeRemoteState(byte[] state, boolean join) {
-		CompositeDelegates.notifyEach(this.delegates, (delegate) -> delegate.mergeRemoteState(state.clone(), join));
+	private static boolean overridesLocalState(UserDelegate delegate) {
+		return overrides(delegate, "localState", boolean.class);
 	}
 
-	/** Returns whether the class overrides the empty default. */
-	private static boolean overridesLocalState(UserDelegate delegate) {
-		Method method = ReflectionUtils.findMethod(AopUtils.getTargetClass(delegate), "localState", boolean.class);
+	/** A scoped proxy may know only the interface of its target. */
+	private static boolean mayMergeState(UserDelegate delegate) {
+		return AopProxyUtils.ultimateTargetClass(delegate).isInterface()
+				|| overrides(delegate, "mergeRemoteState", byte[].class, boolean.class);
+	}
+
+	private static boolean overrides(UserDelegate delegate, String name, Class<?>... parameters) {
+		Method method = ClassUtils.getMethodIfAvailable(AopProxyUtils.ultimateTargetClass(delegate), name, parameters);
 		return method == null || method.getDeclaringClass() != UserDelegate.class;
+	}
+
+	private static final class Merging extends CompositeUserDelegate {
+
+		Merging(List<UserDelegate> delegates) {
+			super(delegates);
+		}
+
+		@Override
+		public void mergeRemoteState(byte[] state, boolean join) {
+			CompositeDelegates.notifyEach(this.delegates, (delegate) -> delegate.mergeRemoteState(state.clone(), join));
+		}
+
 	}
 
 }

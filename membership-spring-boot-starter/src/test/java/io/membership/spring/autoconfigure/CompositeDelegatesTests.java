@@ -15,7 +15,10 @@ import io.membership.gossip.MemberlistFixture;
 import io.membership.gossip.MetadataDelegate;
 import io.membership.gossip.UserDelegate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -179,6 +182,51 @@ class CompositeDelegatesTests {
 			.isThrownBy(() -> CompositeDelegates.combineUserDelegates(List.of(new WithState(), new WithState())))
 			.withMessageContaining("Only one UserDelegate bean")
 			.withMessageContaining(WithState.class.getName());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void theCompositeMergesStateOnlyIfABeanDoes(boolean proxyTargetClass) throws NoSuchMethodException {
+		UserDelegate listening = proxy(proxy(new Listening(), proxyTargetClass), false);
+		assertThat(mergesState(listening)).isFalse();
+		assertThat(mergesState(listening, proxy(proxy(new Merging(), proxyTargetClass), false))).isTrue();
+	}
+
+	@Test
+	void aProxyWhoseTargetIsUnknownMayMergeState() throws NoSuchMethodException {
+		ProxyFactory factory = new ProxyFactory();
+		factory.addInterface(UserDelegate.class);
+		factory.setTargetClass(UserDelegate.class);
+		assertThat(mergesState((UserDelegate) factory.getProxy())).isTrue();
+	}
+
+	private static boolean mergesState(UserDelegate... beans) throws NoSuchMethodException {
+		return !CompositeDelegates.combineUserDelegates(List.of(beans))
+			.getClass()
+			.getMethod("mergeRemoteState", byte[].class, boolean.class)
+			.isDefault();
+	}
+
+	private static UserDelegate proxy(UserDelegate target, boolean proxyTargetClass) {
+		ProxyFactory factory = new ProxyFactory(target);
+		factory.setProxyTargetClass(proxyTargetClass);
+		return (UserDelegate) factory.getProxy();
+	}
+
+	static class Listening implements UserDelegate {
+
+		@Override
+		public void message(byte[] message) {
+		}
+
+	}
+
+	static class Merging extends Listening {
+
+		@Override
+		public void mergeRemoteState(byte[] state, boolean join) {
+		}
+
 	}
 
 	private static final class WithState implements UserDelegate {
