@@ -59,7 +59,7 @@ public final class NameConflictEvent extends ApplicationEvent {
 
 	/**
 	 * Returns whether this member has lost the vote. It then stays out of the cluster
-	 * until the other node is gone. The application keeps running.
+	 * until the other node is gone. The application keeps running, but refuses traffic.
 	 * @return whether it lost
 	 */
 	public boolean isLost() {

@@ -30,6 +30,7 @@ import org.springframework.boot.autoconfigure.availability.ApplicationAvailabili
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
@@ -87,6 +88,7 @@ class EventLoopFailureTests {
 	private void failLoop(AssertableApplicationContext context, Supplier<List<CompletableFuture<?>>> calls) {
 		ClusterHealthIndicator health = context.getBean(ClusterHealthIndicator.class);
 		AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
+		AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
 		assertThat(health.health().getStatus()).isEqualTo(Status.UP);
 		CompletableFuture<List<CompletableFuture<?>>> pending = new CompletableFuture<>();
 		this.loop.join().execute(() -> {
@@ -99,11 +101,15 @@ class EventLoopFailureTests {
 		}
 		await("the liveness state")
 			.until(() -> context.getBean(ApplicationAvailability.class).getLivenessState() == LivenessState.BROKEN);
+		ApplicationAvailability availability = context.getBean(ApplicationAvailability.class);
+		await("the readiness state").until(() -> availability.getReadinessState() == ReadinessState.REFUSING_TRAFFIC);
 		assertThat(health.health().getStatus()).isEqualTo(Status.DOWN);
 		// as if the member had failed during startup
 		AvailabilityChangeEvent.publish(context, LivenessState.CORRECT);
 		context.publishEvent(new ApplicationReadyEvent(new SpringApplication(), new String[0], context, null));
 		assertThat(context.getBean(ApplicationAvailability.class).getLivenessState()).isEqualTo(LivenessState.BROKEN);
+		AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+		assertThat(availability.getReadinessState()).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
 		assertThat(context.getBean(MembershipTransportLifecycle.class).isRunning())
 			.as("has yet to close the seed providers")
 			.isTrue();
