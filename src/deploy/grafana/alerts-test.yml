@@ -410,3 +410,44 @@ tests:
         eval_time: 18m
         exp_samples:
           - {labels: '{alertname="MembershipListenerBlocked",instance="beside-busy"}', value: 1}
+
+  - name: An instance lacks the cluster name
+    interval: 15s
+    input_series:
+      - series: 'membership_members{job="app",instance="c",status="alive"}'
+        values: '1x60'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="c"}'
+        values: '0x60'
+      - series: 'membership_drops_total{job="app",instance="c",reason="label_mismatch"}'
+        values: '1+0.25x60'
+      - series: 'membership_drops_total{job="app",instance="a",membership_cluster="shop",reason="label_mismatch"}'
+        values: '1+0.25x60'
+    promql_expr_test:
+      - expr: count by (alertname, membership_cluster) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="MembershipClusterNameMismatch"}', value: 1}
+          - {labels: '{alertname="MembershipClusterNameMismatch",membership_cluster="shop"}', value: 1}
+
+  - name: An instance with a mistyped cluster name fails to start every five minutes
+    interval: 15s
+    input_series:
+      - series: 'membership_drops_total{job="app",instance="a",membership_cluster="shop",reason="label_mismatch"}'
+        values: '10x3 20x19 30x19 40x19 50x19'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="MembershipClusterNameMismatch"}', value: 1}
+
+  - name: A stray packet, or one failed start, of another cluster is quiet
+    interval: 15s
+    input_series:
+      - series: 'membership_drops_total{job="app",instance="a",membership_cluster="shop",reason="label_mismatch"}'
+        values: '1x19 2x19 3x59'
+      - series: 'membership_drops_total{job="app",instance="b",membership_cluster="billing",reason="label_mismatch"}'
+        values: '1x19 11x79'
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[24m])
+        eval_time: 24m
+        exp_samples: []

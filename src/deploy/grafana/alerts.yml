@@ -230,6 +230,18 @@ groups:
           summary: "The application on {{ $labels.instance }} is running, but its member has stopped"
           description: "Find the reason in its log, and restart the application."
 
+      # A misnamed instance looks like a healthy cluster of one, or keeps failing to start. Either way, it keeps trying its seeds.
+      # The window covers the longest delay of a crash loop, and a single burst leaves it before the alert fires.
+      - alert: MembershipClusterNameMismatch
+        expr: >-
+          max by (membership_cluster) (increase(membership_drops_total{reason="label_mismatch"}[6m])) > 1.5
+        for: 8m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Members of {{ or $labels.membership_cluster `the cluster without a name` }} keep rejecting a peer with another cluster name"
+          description: "Search their logs for 'another name' to find its address. Correct its membership.cluster-name. If it belongs to another cluster, correct the seeds of both."
+
   - name: membership-messages
     rules:
       - alert: MembershipMessagesDropped
