@@ -74,6 +74,7 @@ public final class MemberlistFixture {
 		given(memberlist.runningListeners()).willReturn(new RunningListeners());
 		given(memberlist.config()).willReturn(config);
 		given(memberlist.onArrival(any())).willAnswer((call) -> CompletableFuture.completedFuture(true));
+		given(memberlist.arrivalState()).willReturn(ArrivalState.FOUND);
 		given(memberlist.name()).willReturn(config.name());
 		given(memberlist.keyring()).willReturn(config.encryption().keyring());
 		given(memberlist.isEncrypted()).willReturn(config.isEncrypted());

@@ -11,7 +11,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.gossip.Member;
-import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.QueueKind;
 import io.membership.spring.actuate.ClusterEndpointContributor;
@@ -57,17 +57,18 @@ public record ClusterDescriptor(@Nullable String name, Self self, Counts counts,
 	 * @param address the address and port that it advertises
 	 * @param status its status as in the member list, or {@code stopped} if it is not
 	 * running
+	 * @param arrival whether it has found its cluster, such as {@code searching}
 	 * @param healthScore its local health score; 0 is healthy
 	 */
-	public record Self(String name, String address, String status, int healthScore) {
+	public record Self(String name, String address, String status, String arrival, int healthScore) {
 
 		static Self of(LocalNode node) {
-			Memberlist memberlist = node.memberlist();
+			InternalMemberlist memberlist = node.memberlist();
 			Member local = memberlist.localMember();
 			MemberStatus status = node.member(local.name()).map(ClusterMember::status).orElse(local.status());
 			return new Self(local.name(), Addresses.format(local.address()),
 					memberlist.isRunning() ? MemberDescriptor.formatStatus(status) : "stopped",
-					memberlist.healthScore());
+					memberlist.arrivalState().name().toLowerCase(Locale.ROOT), memberlist.healthScore());
 		}
 
 	}

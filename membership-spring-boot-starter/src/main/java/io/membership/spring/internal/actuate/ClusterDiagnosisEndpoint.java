@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -57,6 +58,9 @@ public final class ClusterDiagnosisEndpoint implements AopInfrastructureBean {
 
 	/** Replaces times with strings, because Gson cannot write them. */
 	private static Object describe(Object value) {
+		if (value instanceof Enum<?> constant) {
+			return constant.name().toLowerCase(Locale.ROOT);
+		}
 		if (value instanceof List<?> list) {
 			return list.stream().map(ClusterDiagnosisEndpoint::describe).toList();
 		}

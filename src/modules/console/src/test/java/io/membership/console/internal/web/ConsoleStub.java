@@ -187,9 +187,9 @@ final class ConsoleStub implements AutoCloseable {
 		List<MemberDescriptor> all = this.members;
 		return switch (path) {
 			case "clusterconsole" -> new ConsoleDescriptor("clusterconsole", true, this.endpoints);
-			case "cluster" -> new ClusterDescriptor("shop-production", new Self(SELF, "10.20.0.2:7946", "alive", 0),
-					new Counts(all.size(), 0, 0, 0, 0), this.queue, all,
-					this.jobsModule ? Map.of("quorum", quorum(all), "jobs", jobs(all)) : Map.of());
+			case "cluster" -> new ClusterDescriptor("shop-production",
+					new Self(SELF, "10.20.0.2:7946", "alive", "found", 0), new Counts(all.size(), 0, 0, 0, 0),
+					this.queue, all, this.jobsModule ? Map.of("quorum", quorum(all), "jobs", jobs(all)) : Map.of());
 			case "clusterconsole/overview" -> overview(all);
 			case "clusterkeys" -> this.encrypted
 					? new Keys(all.size(), all.size() - 1, 0, null,
