@@ -68,8 +68,8 @@ class MembershipPropertiesTests {
 		assertThat(config.gossip().udpBufferSize()).isEqualTo(2048);
 		assertThat(config.gossip().interval()).isEqualTo(Duration.ofMillis(77));
 		// the mapper does not set these
-		assertThat(SettingsOf.leftAt(lan, config)).containsExactlyInAnyOrder("name", "seeds.provider", "transport.tls",
-				"transport.inboundByteBudget", "gossip.immediate", "gossip.userBroadcastShare",
+		assertThat(SettingsOf.leftAt(lan, config)).containsExactlyInAnyOrder("name", "seeds.provider", "seeds.grace",
+				"transport.tls", "transport.inboundByteBudget", "gossip.immediate", "gossip.userBroadcastShare",
 				"suspicion.accusationShare", "pushPull.userStateTimeout", "versions.delegateMin",
 				"versions.delegateMax", "versions.delegateCurrent");
 	}
@@ -180,7 +180,7 @@ class MembershipPropertiesTests {
 		properties.put("membership.suspicion.multiplier", "11");
 		properties.put("membership.suspicion.max-timeout-multiplier", "12");
 		properties.put("membership.suspicion.stall-guard", "false");
-		properties.put("membership.gossip.interval", "77");
+		properties.put("membership.gossip.interval", "77ms");
 		properties.put("membership.gossip.nodes", "8");
 		properties.put("membership.gossip.to-the-dead-time", "99s");
 		properties.put("membership.gossip.retransmit-multiplier", "13");

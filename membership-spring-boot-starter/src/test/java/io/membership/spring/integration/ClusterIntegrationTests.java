@@ -81,7 +81,7 @@ class ClusterIntegrationTests {
 	void encryptedApplicationsSeeEachOther() {
 		String key = "membership.encryption.keys=MDEyMzQ1Njc4OWFiY2RlZg==";
 		ConfigurableApplicationContext first = this.applications.start("first", key);
-		ConfigurableApplicationContext stranger = this.applications.start("stranger");
+		ConfigurableApplicationContext stranger = this.applications.start("stranger", "membership.wait-for-join=0s");
 		ConfigurableApplicationContext second = this.applications.start("second", key, "membership.wait-for-join=2m");
 		assertThat(second.getBean(Memberlist.class).gossipMembers()).hasSize(2);
 		assertThat(stranger.getBean(Memberlist.class).gossipMembers()).hasSize(1);

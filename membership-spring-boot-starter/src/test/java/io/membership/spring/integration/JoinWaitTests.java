@@ -4,7 +4,9 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.membership.gossip.Membership;
 import io.membership.spring.internal.lifecycle.MembershipJoinException;
+import io.membership.testing.Ports;
 import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
 import static io.membership.testing.Eventually.await;
+import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -60,6 +63,21 @@ class JoinWaitTests {
 			.contains("No other member was reached within membership.wait-for-join=PT0.1S")
 			.contains("127.0.0.1:1")
 			.contains("membership.fail-fast=false");
+	}
+
+	@Test
+	void aMemberThatJoinsLaterEndsTheWait() {
+		int port = Ports.reserve();
+		CompletableFuture<Integer> membersWhenReady = new CompletableFuture<>();
+		Thread main = new Thread(() -> membersWhenReady.completeAsync(() -> this.applications
+			.start("node", "membership.bind-port=" + port, "membership.wait-for-join=1h", "membership.fail-fast=true")
+			.getBean(Membership.class)
+			.allMembers()
+			.size(), Runnable::run));
+		main.start();
+		await("the wait").until(() -> waitsForJoin(main));
+		this.applications.startAlone("other", "membership.join=127.0.0.1:" + port);
+		assertThat(result(membersWhenReady, "the startup")).isEqualTo(2);
 	}
 
 	@Test

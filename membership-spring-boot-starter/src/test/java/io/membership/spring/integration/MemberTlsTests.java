@@ -42,6 +42,9 @@ import static org.assertj.core.api.Assertions.within;
 @ExtendWith(OutputCaptureExtension.class)
 class MemberTlsTests {
 
+	/** Lets an application start although its seed refuses it. */
+	private static final String NO_WAIT = "membership.wait-for-join=0s";
+
 	@TempDir
 	private Path folder;
 
@@ -154,7 +157,7 @@ class MemberTlsTests {
 	@Tag("ci")
 	void aMemberThatSendsPacketsOverUdpIsDiagnosedOnBothSides() {
 		Cluster tcp = start("tcp", null, "membership.transport.packets=tcp");
-		Cluster udp = start("udp", null, join(tcp));
+		Cluster udp = start("udp", null, join(tcp), NO_WAIT);
 		String remedy = "Set membership.transport.packets of all members to the same value.";
 		await("the finding").until(() -> findings(tcp).stream().anyMatch((finding) -> finding.endsWith(remedy)));
 		assertThat(findings(udp)).isNotEmpty();
@@ -165,7 +168,7 @@ class MemberTlsTests {
 	@Tag("ci")
 	void aMemberWithoutTlsIsDiagnosedOnBothSides(CapturedOutput output) {
 		Cluster secure = start("secure", TestCertificates.MEMBER);
-		Cluster plain = start("plain", null, join(secure));
+		Cluster plain = start("plain", null, join(secure), NO_WAIT);
 		await("the warning").until(() -> output.getOut()
 			.contains("speaks no TLS, but this member requires it. Set membership.ssl.bundle"));
 		assertThat(findings(plain)).contains("127.0.0.1:" + port(secure)
@@ -178,7 +181,7 @@ class MemberTlsTests {
 	@Tag("slow")
 	void aCertificateOfAnotherAuthorityKeepsAMemberOutUntilItsBundleIsReloaded(CapturedOutput output) {
 		Cluster one = start("one", TestCertificates.MEMBER);
-		Cluster two = start("two", TestCertificates.OTHER_AUTHORITY, join(one),
+		Cluster two = start("two", TestCertificates.OTHER_AUTHORITY, join(one), NO_WAIT,
 				"membership.seeds.retry.initial-delay=100ms", "membership.seeds.retry.max-delay=1s",
 				"spring.ssl.bundle.pem.members.reload-on-update=true",
 				"spring.ssl.bundle.watch.file.quiet-period=100ms");

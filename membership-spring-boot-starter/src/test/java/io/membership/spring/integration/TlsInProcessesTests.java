@@ -84,7 +84,7 @@ class TlsInProcessesTests {
 		issue("peer", "theirs", Duration.ofHours(1));
 		startPeer();
 		assertThat(this.peer.actuator().get("clusterdiagnosis").toString()).contains("certificates");
-		await("the automatic diagnosis").until(() -> this.peer.log().contains("has reached no other member"));
+		await("the refusal").until(() -> this.peer.log().contains("has not joined its cluster"));
 		await("no admission").during(Duration.ofSeconds(5)).until(() -> this.member.allMembers().size() == 1);
 		assertThat(gauge("membership.certificate.expiry")).isBetween(3000.0, 3600.0);
 	}
@@ -176,6 +176,8 @@ class TlsInProcessesTests {
 		properties.putAll(Map.of("membership.join", Addresses.format(this.member.memberlist().localMember().address()),
 				"management.endpoints.web.exposure.include", "clusterdiagnosis",
 				"management.endpoint.clusterdiagnosis.access", "unrestricted"));
+		// Otherwise, a peer whose certificate is refused would not start.
+		properties.put("membership.wait-for-join", "0s");
 		this.peer = new ApplicationProcess(this.folder, "peer", HeldApplication.class.getName(),
 				System.getProperty("java.class.path"), properties);
 		this.peer.start();

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeoutException;
 
 import io.membership.ConfigException;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.sync.Arrival;
 import io.membership.internal.runtime.Futures;
 import io.membership.spring.internal.LocalNode;
@@ -78,7 +78,6 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	 */
 	@Override
 	public void start() {
-
 		this.beforeStart.run();
 		MemberlistConfig config = this.node.memberlist().config();
 		try {
@@ -99,10 +98,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 			discovery.announce(config.name(), this.node.memberlist().localMember().address());
 		}
 		if (!Duration.ZERO.equals(this.joinTimeout)) {
-			CompletableFuture<?> members = whenEnoughMembersOrTimeout();
-			StartupWait.await(this.node.memberlist().onArrival(Arrival::whenAttempted));
-			StartupWait.await(members);
-			checkMemberCount();
+			awaitJoin();
 		}
 	}
 
@@ -136,36 +132,37 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		return this.started || this.node.memberlist().isRunning();
 	}
 
-	private boolean waitsForMembers() {
-		return this.joinTimeout != null
-				&& (this.failFast || this.minMembers > 2 || !this.node.memberlist().config().seeds().isEmpty());
-	}
-
-	private CompletableFuture<?> whenEnoughMembersOrTimeout() {
-		if (this.joinTimeout == null || !waitsForMembers()) {
-			return CompletableFuture.completedFuture(null);
-		}
-		// A refusal ends the wait early, even if it comes after the first attempt.
-		CompletableFuture<?> present = this.node.memberlist()
-			.onArrival((arrival) -> CompletableFuture.anyOf(arrival.whenPresent(this.minMembers),
-					arrival.whenDecided().thenCompose((state) -> new CompletableFuture<>())));
-		return Futures.withTimeout(present, this.joinTimeout)
-			.exceptionallyCompose((failure) -> (failure instanceof TimeoutException)
-					? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(failure));
-	}
-
-	private void checkMemberCount() {
-		int present = this.node.memberCounts().present();
-		if (this.joinTimeout == null || !waitsForMembers() || present >= this.minMembers) {
+	private void awaitJoin() {
+		InternalMemberlist member = this.node.memberlist();
+		boolean expectsOthers = this.failFast || this.minMembers > 2 || !member.config().seeds().isEmpty();
+		if (this.joinTimeout == null || !expectsOthers) {
+			StartupWait.await(member.onArrival(Arrival::whenAttempted));
 			return;
 		}
+		CompletableFuture<?> enough = Futures.withTimeout(member.onArrival(this::whenEnoughMembers), this.joinTimeout);
+		StartupWait.await(member.onArrival(Arrival::whenAttempted));
+		StartupWait.await(enough);
+		// The first attempt can outlast the timeout, and still find the members.
+		int present = this.node.memberCounts().present();
+		if (enough.isCompletedExceptionally() && present < this.minMembers) {
+			reportShortfall(present, this.joinTimeout);
+		}
+	}
+
+	/** Fails as soon as the arrival does, even after the first attempt. */
+	private CompletableFuture<?> whenEnoughMembers(Arrival arrival) {
+		CompletableFuture<?> present = arrival.whenPresent(this.minMembers);
+		return CompletableFuture.anyOf(present, arrival.whenDecided().thenCompose((state) -> present));
+	}
+
+	private void reportShortfall(int present, Duration waited) {
 		if (this.failFast) {
 			Diagnosis diagnosis = StartupWait.await(this.node.memberlist().diagnose());
-			throw MembershipJoinException.tooFewMembers(present, this.minMembers, this.joinTimeout,
+			throw MembershipJoinException.tooFewMembers(present, this.minMembers, waited,
 					(diagnosis != null) ? diagnosis.findings() : List.of());
 		}
 		logger.warn("{} within membership.wait-for-join={}, continuing {}",
-				MembershipJoinException.describeShortfall(present, this.minMembers), this.joinTimeout,
+				MembershipJoinException.describeShortfall(present, this.minMembers), waited,
 				(present <= 1) ? "alone" : "with them");
 	}
 

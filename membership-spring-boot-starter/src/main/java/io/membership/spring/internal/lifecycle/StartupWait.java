@@ -22,7 +22,7 @@ public final class StartupWait {
 
 	/**
 	 * Waits for a future.
-	 * @return its result, or {@code null} if the member has stopped first
+	 * @return its result, or {@code null} if it has timed out or the member has stopped
 	 * @throws MembershipJoinException if the member was refused or lacks the cluster's
 	 * state, or if the application stops meanwhile
 	 */
@@ -34,7 +34,7 @@ public final class StartupWait {
 			if (ex.getCause() instanceof ArrivalException failure) {
 				throw new MembershipJoinException(failure.problem(), failure.action());
 			}
-			logger.debug("The member has stopped while the application was starting", ex);
+			logger.debug("Startup continues after a timeout, or because the member has stopped", ex);
 			return null;
 		}
 		catch (InterruptedException ex) {

@@ -9,11 +9,15 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 
 import io.membership.MemberStatus;
+import io.membership.gossip.ArrivalState;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.sync.Arrival;
 import io.membership.seeds.internal.AnnouncingSeedProvider;
 import io.membership.spring.internal.LocalNode;
 import org.junit.jupiter.api.Test;
@@ -142,18 +146,8 @@ class MembershipLifecycleTests {
 	}
 
 	@Test
-	void startupWaitsForAnotherMemberIfConfigured() throws IOException {
-		Memberlist joining = memberlist(
-				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed"))));
-		given(joining.count(MemberStatus.ALIVE)).willReturn(1, 1, 2);
-		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMinutes(2), 2, false, NOTHING).start();
-		verify(joining).start();
-		assertThat(joining.count(MemberStatus.ALIVE)).isEqualTo(2);
-	}
-
-	@Test
 	void startupContinuesAloneIfNoMemberIsReachedInTime(CapturedOutput output) {
-		Memberlist joining = memberlist(
+		Memberlist joining = lonely(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withAddresses(List.of("seed\nforged"))));
 		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMillis(30), 2, false, NOTHING).start();
 		assertThat(output).contains("continuing alone").doesNotContain("\nforged");
@@ -161,7 +155,7 @@ class MembershipLifecycleTests {
 
 	@Test
 	void aMemberWithOnlyASeedProviderAlsoWaits(CapturedOutput output) {
-		Memberlist joining = memberlist(
+		Memberlist joining = lonely(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withProvider(() -> List.of("seed"))));
 		new MembershipTransportLifecycle(new LocalNode(joining), Duration.ofMillis(30), 2, false, NOTHING).start();
 		assertThat(output).contains("continuing alone");
@@ -175,24 +169,40 @@ class MembershipLifecycleTests {
 		JoinDiscovery discovery = new JoinDiscovery(List.of(), List.of(provider));
 		Memberlist joining = memberlist(
 				MemberlistConfig.lan("self").withSeeds((seeds) -> seeds.withProvider(discovery)));
-		given(joining.count(MemberStatus.ALIVE)).willAnswer((call) -> announced.get() ? 2 : 1);
+		willAnswer((call) -> {
+			assertThat(announced).as("announced before the wait").isTrue();
+			return CompletableFuture.completedFuture(null);
+		}).given(InternalMemberlist.of(joining)).onArrival(any());
 		given(joining.shutdown()).willReturn(CompletableFuture.completedFuture(null));
 		MembershipTransportLifecycle lifecycle = new MembershipTransportLifecycle(new LocalNode(joining),
 				Duration.ofDays(1), 2, true, NOTHING);
 		lifecycle.start();
-		assertThat(joining.count(MemberStatus.ALIVE)).isEqualTo(2);
+		verify(InternalMemberlist.of(joining), times(2)).onArrival(any());
 		lifecycle.stop();
 		verify(provider).close();
 	}
 
 	@Test
 	void aMemberWithoutSeedsDoesNotWait(CapturedOutput output) {
-		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ofDays(1), 2, false, NOTHING).start();
+		new MembershipTransportLifecycle(new LocalNode(lonely(MemberlistConfig.lan("self"))), Duration.ofDays(1), 2,
+				false, NOTHING)
+			.start();
 		assertThat(output).doesNotContain("continuing alone");
 	}
 
 	private MembershipLeaveLifecycle leave(Duration timeout) {
 		return new MembershipLeaveLifecycle(new MemberLeave(new LocalNode(this.memberlist), timeout));
+	}
+
+	/**
+	 * Returns a member that never reaches the number of members that startup waits for.
+	 */
+	private static Memberlist lonely(MemberlistConfig config) {
+		InternalMemberlist member = InternalMemberlist.of(memberlist(config));
+		Arrival arrival = mock(Arrival.class, (call) -> call.getMethod().getName().equals("whenPresent")
+				? new CompletableFuture<>() : CompletableFuture.completedFuture(ArrivalState.FIRST));
+		willAnswer((call) -> call.<Function<Arrival, ?>>getArgument(0).apply(arrival)).given(member).onArrival(any());
+		return member;
 	}
 
 	private static Memberlist memberlist(MemberlistConfig config) {

@@ -39,14 +39,12 @@ class TroubleshootingAdviceTests {
 	private static final String UNREACHABLE = "Other members cannot reach this member at its advertised address …";
 
 	static Stream<Entry> entries() {
-		return Stream.of(
-				misconfigure(withKeys(2), "… uses another encryption key", "No seed was reached yet: …",
-						"Member … has reached no other member within … s. It advertises the address …",
-						"This member has found no other member through its seeds, and now runs all jobs…"),
+		return Stream.of(misconfigure(withKeys(2), "… uses another encryption key", "No seed was reached yet: …"),
 				misconfigure(withKeys(), "… encrypts, but this member has no key",
 						"… sends plaintext, but this member requires encryption"),
 				misconfigure((config) -> config.withLabel("billing"), "… belongs to a cluster of another name"),
-				misconfigure(withSeed("10.0.0.9:7946"), "There is no member at …"),
+				misconfigure(withSeed("10.0.0.9:7946"), "There is no member at …",
+						"Member … has reached no other member within … s. It advertises the address …"),
 				misconfigure(withSeed("10.0.0.3:7946"),
 						"The seeds lead only to this member, so it is the first of its cluster"),
 				misconfigure(withAdvertisedAddress("172.17.0.2"),
