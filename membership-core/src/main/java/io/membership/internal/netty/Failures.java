@@ -21,6 +21,7 @@ import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslClosedEngineException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,14 +88,19 @@ final class Failures {
 	}
 
 	/** Returns the exception for a TLS handshake that failed or was cut short. */
-	static FrameRefusedException tlsHandshakeFailed(InetSocketAddress peer, @Nullable Throwable cause) {
+	static IOException tlsHandshakeFailed(InetSocketAddress peer, Throwable cause) {
 		String prefix = "no TLS connection with " + Addresses.format(peer) + ": ";
-		if (cause instanceof SSLException && !(cause instanceof NotSslRecordException)) {
+		if (cause instanceof NotSslRecordException) {
+			return withCause(new FrameRefusedException(TransportDrop.NOT_ENCRYPTED, prefix + "it answers without TLS"),
+					cause);
+		}
+		if (cause instanceof SSLException && !(cause instanceof SslClosedEngineException)) {
 			return withCause(new FrameRefusedException(TransportDrop.TLS_REFUSED,
 					prefix + SafeText.of(String.valueOf(cause.getMessage()))), cause);
 		}
-		return withCause(new FrameRefusedException(TransportDrop.NOT_ENCRYPTED,
-				prefix + "it answers without TLS, or closes the connection"), cause);
+		// That proves no mismatch: a proxy without a backend or a busy member does it
+		// too.
+		return withCause(new EOFException(prefix + "it closes the connection"), cause);
 	}
 
 	static FrameRefusedException unexpectedHttp() {

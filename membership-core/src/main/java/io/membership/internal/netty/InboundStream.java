@@ -1,6 +1,7 @@
 package io.membership.internal.netty;
 
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.Addresses;
@@ -88,7 +89,12 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 			frame = getOrCreateBuffer().add((ByteBuf) message);
 		}
 		catch (FrameRefusedException ex) {
-			dropStream(ex.reason());
+			if (ex.reason() == TransportDrop.UNEXPECTED_ENCRYPTION) {
+				refuseTls();
+			}
+			else {
+				dropStream(ex.reason());
+			}
 			return;
 		}
 		catch (Throwable ex) {
@@ -102,6 +108,13 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 			this.requestPermit = this.acceptor.retainPermit(context.channel());
 			deliverFrame(frame);
 		}
+	}
+
+	/** Answers in plaintext, because a closed connection would not show the mismatch. */
+	private void refuseTls() {
+		this.state = State.HANDLING_REQUEST;
+		send("no TLS here\n".getBytes(StandardCharsets.US_ASCII));
+		this.streamContext.boundary().reportDrop(TransportDrop.UNEXPECTED_ENCRYPTION, this.remoteAddress);
 	}
 
 	private FrameBuffer getOrCreateBuffer() {

@@ -257,20 +257,20 @@ public final class Mailbox<E> {
 	 */
 	public boolean put(E event) {
 		int dropped;
-		boolean fullByCount;
+		int waiting;
 		boolean start;
 		long busyNanos;
 		synchronized (this.queue) {
 			if (this.closed) {
 				return false;
 			}
-			fullByCount = this.queue.size() >= this.limits.events();
+			waiting = this.queue.size();
 			dropped = this.queue.add(event);
 			busyNanos = this.drainScheduled ? this.nanoClock.getAsLong() - this.deliveryStartNanos : 0;
 			start = tryMarkScheduled();
 		}
 		if (dropped > 0) {
-			recordDropped(dropped, fullByCount);
+			recordDropped(dropped, waiting);
 		}
 		else if (busyNanos > WARN_INTERVAL.toNanos()
 				&& this.blockedWarningLimit.tryAcquire(this.nanoClock.getAsLong())) {
@@ -363,11 +363,20 @@ public final class Mailbox<E> {
 		return true;
 	}
 
-	private void recordDropped(int count, boolean fullByCount) {
+	private void recordDropped(int count, int waiting) {
 		long total = this.metrics.recordDropped(count);
-		if (this.dropWarningLimit.tryAcquire(this.nanoClock.getAsLong())) {
+		if (!this.dropWarningLimit.tryAcquire(this.nanoClock.getAsLong())) {
+			return;
+		}
+		if (waiting == 0 && this.limits.events() > 0) {
+			logger.warn("An event is too large for the listener {}: {} events dropped so far. Its queue holds {}",
+					this.name, total, this.limits.describe(false));
+		}
+		else {
+			// A mailbox that always merges has no capacity to report.
 			logger.warn("The listener {} is too slow: {} events dropped so far. Its queue holds {}", this.name, total,
-					this.limits.describe(fullByCount));
+					(this.limits.events() > 0) ? this.limits.describe(waiting >= this.limits.events())
+							: waiting + " events");
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.membership.internal.netty;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -7,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -87,12 +89,18 @@ class StreamTlsTests extends AllSockets {
 	void aPeerWithoutTlsIsReportedOnBothSides() throws IOException {
 		TestNode secure = node(TestTls.engines(TestCertificates.MEMBER));
 		TestNode plain = new TestNode(this.factory).start();
-		expectRefusal(secure, plain, TransportDrop.NOT_ENCRYPTED, "no TLS connection with "
-				+ Addresses.format(plain.address()) + ": it answers without TLS, or closes the connection");
+		expectRefusal(secure, plain, TransportDrop.NOT_ENCRYPTED,
+				"no TLS connection with " + Addresses.format(plain.address()) + ": it answers without TLS");
 		await("the drop").until(() -> plain.drops.contains(TransportDrop.UNEXPECTED_ENCRYPTION));
 		expectRefusal(plain, secure, TransportDrop.UNEXPECTED_ENCRYPTION,
 				"the peer speaks TLS, but this member does not");
 		await("the drop").until(() -> secure.drops.contains(TransportDrop.NOT_ENCRYPTED));
+	}
+
+	@Test
+	void aPeerThatOnlyClosesTheConnectionIsNotReportedAsAMismatch() {
+		assertThat(Failures.tlsHandshakeFailed(new InetSocketAddress(7946), new ClosedChannelException()))
+			.isInstanceOf(EOFException.class);
 	}
 
 	@Test

@@ -140,8 +140,10 @@ public final class RefusalAdvice {
 	 */
 	public static @Nullable Advice of(IOException cause, String peer, MemberlistConfig config) {
 		if (cause instanceof EOFException) {
+			String tls = (config.transport().tls() != null) ? " So do peers without TLS. " + TLS_MISMATCH_ACTION : "";
 			return withSerfAgentAction(
-					new Advice(peer + " closes the connection without an answer.", CONNECTION_CLOSED_ACTION), config);
+					new Advice(peer + " closes the connection without an answer.", CONNECTION_CLOSED_ACTION + tls),
+					config);
 		}
 		if (!(cause instanceof FrameRefusedException refusal)) {
 			return null;
@@ -159,7 +161,11 @@ public final class RefusalAdvice {
 		Advice advice = of(reason, peer, config);
 		// A Serf agent has no label and encrypts its error reply without one. A member
 		// with a label cannot decrypt that reply, even if both have the same key.
-		return (reason == WireDrop.DECRYPTION_FAILED) ? withSerfAgentAction(advice, config) : advice;
+		if (advice != null && reason == WireDrop.DECRYPTION_FAILED && !config.label().isEmpty()) {
+			return new Advice(advice.problem(), advice.action()
+					+ " If the keys are equal, it may be a Serf agent, which cannot have a cluster name.");
+		}
+		return advice;
 	}
 
 	private static @Nullable Advice withSerfAgentAction(@Nullable Advice advice, MemberlistConfig config) {

@@ -89,13 +89,18 @@ class RefusalTests {
 		assertThat(result.failures().get("10.0.0.1:7946")).startsWith("10.0.0.1:7946 ").contains(property);
 	}
 
-	static Stream<IOException> failuresWithSerfAgent() {
-		return Stream.of(new EOFException(), new FrameRefusedException(WireDrop.DECRYPTION_FAILED, "no key fits"));
+	@Test
+	void aWrongKeyMentionsSerfAgentsWithoutAdviceToStopTheCluster() {
+		assertThat(RefusalAdvice.of(new FrameRefusedException(WireDrop.DECRYPTION_FAILED, "no key fits"), "peer",
+				MemberlistConfig.lan("a").withLabel("red")))
+			.asString()
+			.contains("membership.encryption.keys", "Serf agent")
+			.doesNotContain("stop all members");
 	}
 
-	@ParameterizedTest
-	@MethodSource("failuresWithSerfAgent")
-	void onlyAMemberWithAClusterNameIsAdvisedToRemoveItForASerfAgent(IOException failure) {
+	@Test
+	void onlyAMemberWithAClusterNameIsAdvisedToRemoveItForASerfAgent() {
+		IOException failure = new EOFException();
 		MemberlistConfig unnamed = MemberlistConfig.lan("a");
 		assertThat(RefusalAdvice.of(failure, "agent", unnamed.withLabel("red"))).asString().endsWith(SERF_AGENT_ACTION);
 		assertThat(RefusalAdvice.of(failure, "agent", unnamed)).asString().doesNotContain(SERF_AGENT_ACTION);
