@@ -71,7 +71,8 @@ public interface Memberlist extends Membership {
 	 * The result waits until the {@link AliveDelegate} has decided on the received
 	 * members and {@link UserDelegate#mergeRemoteState} has returned, unless a delegate
 	 * is the caller. If they need more than a minute, it completes with a warning in the
-	 * log.
+	 * log. An address whose state was not merged counts as a failure. As in memberlist, a
+	 * failed join is not repeated; only the configured seeds are.
 	 * @param addresses {@code host}, {@code host:port}, {@code [v6]:port} or
 	 * {@code name/host:port}; without a port, {@link NetworkConfig#seedPort()} is used
 	 * @return the number of addresses reached, and the reason for each failure; an

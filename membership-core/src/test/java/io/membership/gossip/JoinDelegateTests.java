@@ -96,19 +96,22 @@ class JoinDelegateTests {
 	}
 
 	@Test
-	void aJoinWhoseStateFindsTheQueueFullWarns() throws IOException {
+	void aJoinWhoseStateFindsTheQueueFullFails() throws IOException {
 		Memberlist seed = real("seed", storing("x".repeat(700_000)));
 		Memberlist joiner = started(
 				Memberlist.create(patient("joiner").withLimits((limits) -> limits.withMemory(5_000_000)),
 						delegate(() -> "", (state) -> block())));
+		List<CompletableFuture<JoinResult>> joins = new ArrayList<>();
 		for (int i = 0; i < 3; i++) {
 			long before = InternalMemberlist.of(joiner).metrics().count(Counter.PUSH_PULLS);
-			join(joiner, seed);
+			joins.add(join(joiner, seed));
 			eventually(() -> assertThat(InternalMemberlist.of(joiner).metrics().count(Counter.PUSH_PULLS))
 				.isGreaterThan(before));
 		}
-		eventually(() -> assertThat(this.log.messages())
-			.anyMatch((line) -> line.contains("The state of a join was dropped")));
+		eventually(() -> assertThat(joins).anyMatch(CompletableFuture::isDone));
+		JoinResult dropped = joins.stream().filter(CompletableFuture::isDone).findFirst().orElseThrow().join();
+		assertThat(dropped.reached()).isZero();
+		assertThat(dropped.failures().values()).singleElement().asString().contains("has not merged it");
 	}
 
 	@Test
@@ -155,7 +158,7 @@ class JoinDelegateTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "throws", "oversized" })
-	void aSeedWithoutACurrentStateRefusesAJoinAndTheJoinerWarns(String fault) {
+	void aSeedWithoutACurrentStateRefusesAJoin(String fault) {
 		SimulatedMember seed = simulated("seed", delegate(() -> {
 			if (fault.equals("throws")) {
 				throw new IllegalStateException("test");
@@ -163,21 +166,23 @@ class JoinDelegateTests {
 			return "x".repeat(21 << 20);
 		}, this.merged::add));
 		SimulatedMember joiner = simulated("joiner", storing("new"));
-		assertThat(this.cluster.await(joiner.join(seed)).reached()).isZero();
-		assertThat(this.log.messages()).anyMatch((line) -> line.contains("joins are refused"))
-			.anyMatch((line) -> line.contains("has not arrived"));
+		JoinResult result = this.cluster.await(joiner.join(seed));
+		assertThat(result.reached()).isZero();
+		assertThat(result.failures()).containsOnlyKeys(seed.joinAddress());
+		assertThat(this.log.messages()).anyMatch((line) -> line.contains("joins are refused"));
 		assertThat(InternalMemberlist.of(seed.memberlist()).memory().share(MemoryBudget.Use.STREAMS).used()).isZero();
 	}
 
-	/** The seed gossips to the joiner, which therefore no longer retries its seeds. */
+	/** The seed gossips to the joiner, which is therefore no longer alone. */
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 8 })
-	void aJoinWhoseReplyWasRefusedIsFollowedByAnotherExchangeWithThatSeed(int emptyMembers) {
+	void aSeedWhoseReplyWasRefusedIsAskedAgain(int emptyMembers) {
 		AtomicBoolean oversized = new AtomicBoolean(true);
 		SimulatedMember seed = withoutPeriodicExchanges("seed",
 				delegate(() -> oversized.getAndSet(false) ? "x".repeat(2_000_000) : "old", this.merged::add));
-		SimulatedMember joiner = withoutPeriodicExchanges("joiner", storing("new"));
-		assertThat(this.cluster.await(joiner.join(seed)).reached()).isZero();
+		withoutPeriodicExchanges("joiner", storing("new"), seed.joinAddress());
+		this.cluster.advance(Duration.ofMillis(100));
+		assertThat(this.merged).doesNotContain("old");
 		for (int i = 0; i < emptyMembers; i++) {
 			this.cluster.await(withoutPeriodicExchanges("empty" + i, Delegates.none()).join(seed));
 		}
@@ -219,17 +224,17 @@ class JoinDelegateTests {
 			.anyMatch((line) -> line.contains("raise membership.transport.tcp-timeout")));
 	}
 
-	/** A member with a snapshot joins its previous peers and its seeds concurrently. */
 	@Test
-	void startupWaitsForAJoinThatWasStillOpenWhenAnotherOneBegan() throws IOException {
+	void startupWaitsForTheAliveDelegate() throws IOException {
 		CountDownLatch asked = new CountDownLatch(1);
 		List<String> seed = addresses(real("seed", Delegates.none()));
-		InternalMemberlist joiner = InternalMemberlist.of(real("joiner", Delegates.none().withAlive((member) -> {
-			asked.countDown();
-			block();
-			return null;
-		})));
-		joiner.runtime().execute(() -> List.of(seed, List.<String>of()).forEach(joiner::join));
+		InternalMemberlist joiner = InternalMemberlist
+			.of(started(Memberlist.create(patient("joiner").withSeeds((seeds) -> seeds.withAddresses(seed)),
+					Delegates.none().withAlive((member) -> {
+						asked.countDown();
+						block();
+						return null;
+					}))));
 		awaitLatch(asked, "the delegate");
 		eventually(() -> assertThat(joiner.metrics().count(Counter.PUSH_PULLS)).isPositive());
 		CompletableFuture<?> startup = joiner.onArrival(Arrival::whenAttempted);
@@ -403,9 +408,10 @@ class JoinDelegateTests {
 				delegates);
 	}
 
-	private SimulatedMember withoutPeriodicExchanges(String name, Delegates delegates) {
+	private SimulatedMember withoutPeriodicExchanges(String name, Delegates delegates, String... addresses) {
 		return this.cluster.startMemberlist(name, this.cluster.simulation().nextAddress(),
 				(config) -> config.withPushPull((pushPull) -> pushPull.withInterval(Duration.ZERO))
+					.withSeeds((seeds) -> seeds.withAddresses(List.of(addresses)))
 					.withLimits((limits) -> limits.withMemory(5_000_000)),
 				delegates);
 	}

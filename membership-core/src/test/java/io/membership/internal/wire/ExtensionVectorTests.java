@@ -35,7 +35,8 @@ class ExtensionVectorTests {
 
 	static Stream<Arguments> streams() {
 		Message.NodeState exited = new Message.NodeState("a", IP, 7946, null, 3, 2, VSN, ALL, RUN, true);
-		return Stream.of(arguments("push-pull", new Message.PushPull(false, List.of(exited), new byte[0])));
+		return Stream.of(arguments("push-pull", new Message.PushPull(false, List.of(exited), new byte[0])),
+				arguments("push-pull-searching", new Message.PushPull(true, List.of(), new byte[0], true)));
 	}
 
 	static Stream<Arguments> serf() {

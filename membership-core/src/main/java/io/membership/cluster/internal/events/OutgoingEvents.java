@@ -214,7 +214,7 @@ public final class OutgoingEvents {
 
 	private void retainUntilPeerJoins(EventContent content) {
 		if (this.retainedWhileAlone.isEmpty()) {
-			this.context.schedule(UserEvents.MAX_WAIT_FOR_FIRST_PEER, this::expireRetainedEventsPeriodically);
+			this.context.schedule(UserEvents.RECENT_EVENT_AGE, this::expireRetainedEventsPeriodically);
 		}
 		this.retainedWhileAlone.add(new RetainedEvent(content, this.context.now()));
 		this.backlog.add(content.size());
@@ -227,7 +227,7 @@ public final class OutgoingEvents {
 	private void expireRetainedEventsPeriodically() {
 		expireRetainedEvents();
 		if (!this.retainedWhileAlone.isEmpty()) {
-			this.context.schedule(UserEvents.MAX_WAIT_FOR_FIRST_PEER, this::expireRetainedEventsPeriodically);
+			this.context.schedule(UserEvents.RECENT_EVENT_AGE, this::expireRetainedEventsPeriodically);
 		}
 	}
 
@@ -236,8 +236,8 @@ public final class OutgoingEvents {
 	 * because this member was the whole cluster and has received them.
 	 */
 	private void expireRetainedEvents() {
-		while (!this.retainedWhileAlone.isEmpty() && this.context.now() - this.retainedWhileAlone.element()
-			.publishedAtNanos() >= UserEvents.MAX_WAIT_FOR_FIRST_PEER.toNanos()) {
+		while (!this.retainedWhileAlone.isEmpty()
+				&& this.events.isHistory(this.retainedWhileAlone.element().publishedAtNanos())) {
 			this.backlog.remove(this.retainedWhileAlone.remove().content().size());
 			this.droppedWhileAloneCount = 0;
 		}

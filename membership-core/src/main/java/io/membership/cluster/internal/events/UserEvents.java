@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -44,12 +45,11 @@ public final class UserEvents {
 	private static final Logger logger = LoggerFactory.getLogger(UserEvents.class);
 
 	/**
-	 * How long an event that is published without peers waits for one to join. This
-	 * covers members that start together, but not one that starts later. For the same
-	 * reason, a member delivers events that were published up to this long before it
-	 * started, unless an earlier run may have handled them.
+	 * The age up to which an event is not history. A member delivers events that were
+	 * published up to this long before it started, unless an earlier run may have handled
+	 * them, so a member without peers keeps its events for as long.
 	 */
-	static final Duration MAX_WAIT_FOR_FIRST_PEER = Duration.ofSeconds(10);
+	static final Duration RECENT_EVENT_AGE = Duration.ofSeconds(10);
 
 	/** Limits a received age, so that arithmetic in nanoseconds cannot overflow. */
 	private static final long MAX_AGE_MILLIS = Duration.ofDays(3650).toMillis();
@@ -84,6 +84,9 @@ public final class UserEvents {
 
 	private final BooleanSupplier hasOtherMembers;
 
+	/** Done when this member no longer searches for its cluster. */
+	private final CompletableFuture<?> arrival;
+
 	/** The times from {@link #gapCheckStartLtime} on for which an event has arrived. */
 	private final NavigableSet<Long> receivedLamportTimes = new TreeSet<>(Long::compareUnsigned);
 
@@ -112,7 +115,8 @@ public final class UserEvents {
 	private boolean knownToPeers;
 
 	public UserEvents(ClusterContext context, Clocks clocks, Broadcasts broadcasts, EventDispatcher dispatcher,
-			BooleanSupplier hasOtherMembers) {
+			BooleanSupplier hasOtherMembers, CompletableFuture<?> arrival) {
+		this.arrival = arrival;
 		this.hasOtherMembers = hasOtherMembers;
 		this.context = context;
 		this.clocks = clocks;
@@ -171,14 +175,22 @@ public final class UserEvents {
 
 	/**
 	 * Returns the expiry check for an event that is queued for gossip now. The event
-	 * expires if this member has no peers after {@link #MAX_WAIT_FOR_FIRST_PEER}. Without
+	 * expires if this member has no peers when it {@link #isHistory is history}. Without
 	 * this expiry, it would stay queued and reach a member that joins much later as a new
 	 * event.
 	 */
 	private BooleanSupplier newNoPeerTimeout() {
 		long queued = this.context.now();
-		return () -> this.context.now() - queued > MAX_WAIT_FOR_FIRST_PEER.toNanos()
-				&& !this.hasOtherMembers.getAsBoolean();
+		return () -> isHistory(queued) && !this.hasOtherMembers.getAsBoolean();
+	}
+
+	/**
+	 * Returns whether an event is too old for a member that joins now. While this member
+	 * searches for its cluster, none is, because the others may have been running all
+	 * along.
+	 */
+	boolean isHistory(long publishedAtNanos) {
+		return this.arrival.isDone() && this.context.now() - publishedAtNanos >= RECENT_EVENT_AGE.toNanos();
 	}
 
 	private SerfMessage.UserEvent createMessage(EventContent content) {
@@ -270,7 +282,7 @@ public final class UserEvents {
 	}
 
 	private void dispatchEvent(SerfMessage.UserEvent event) {
-		long margin = this.knownToPeers ? 0 : MAX_WAIT_FOR_FIRST_PEER.toNanos();
+		long margin = this.knownToPeers ? 0 : RECENT_EVENT_AGE.toNanos();
 		if (this.replayRequests == 0 && this.startedAtNanos - sentAtNanos(event) > margin) {
 			// The event predates this member, so it is not delivered. It stays in the
 			// buffer because a Serf agent may offer it again without an age, and it would

@@ -136,7 +136,7 @@ final class ClusterParts {
 		this.broadcasts = new Broadcasts(context, gossip, () -> this.members.size(), memberlist::maxBroadcastBytes);
 		this.intents = new Intents(context, this.clocks, this.members, rules, this.broadcasts, this.snapshot);
 		this.userEvents = new UserEvents(context, this.clocks, this.broadcasts, eventDispatcher,
-				this.members::hasOtherMembers);
+				this.members::hasOtherMembers, gossip.arrival().whenDecided());
 		this.outgoingEvents = new OutgoingEvents(context, this.userEvents, this.members,
 				persistent.subscribers()::isBacklogged, gossip.eventBacklog());
 

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.membership.MemberChange;
@@ -18,7 +19,6 @@ import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
 import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.context.NodeContext;
-import io.membership.gossip.internal.node.ProtocolLayer;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.Mailbox;
@@ -27,19 +27,14 @@ import io.membership.internal.runtime.Subscribers;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Calls the application's delegates and listeners off the event loop and in order. Calls
- * the delegates of a {@link ProtocolLayer} immediately, on the event loop. The merge
- * delegate is an exception to both: see {@link VetoRunner}. Skips absent delegates.
+ * Notifies listeners, and passes calls of the delegates to the {@link DelegateLayer}. The
+ * merge delegate is an exception: see {@link VetoRunner}. Skips absent delegates.
  * Confined to the event loop.
  */
 public final class DelegateDispatcher {
-
-	private static final Logger logger = LoggerFactory.getLogger(DelegateDispatcher.class);
 
 	private final NodeContext context;
 
@@ -49,41 +44,52 @@ public final class DelegateDispatcher {
 
 	private final VetoRunner vetoRunner;
 
-	private final boolean hasProtocolLayer;
+	private final DelegateLayer layer;
 
 	private final ObserverNotifier observerNotifier;
 
 	private final Mailbox<Notice> applicationMailbox;
 
-	private final Consumer<Notice> delegateNotifier;
-
-	/** Receives each change on the event loop, unless there is a layer. */
-	private final Consumer<Member> extensionMemberListener;
+	/** The user delegate, if it does anything with the states of other members. */
+	private final @Nullable UserDelegate stateReceiver;
 
 	private volatile boolean joiningLargeCluster;
 
+	/**
+	 * Creates the dispatcher.
+	 * @param layer creates the layer, given the mailbox for calls of the application
+	 */
 	public DelegateDispatcher(NodeContext context, Delegates delegates, Subscribers<Notice> subscribers,
-			RunningListeners delegateCalls, boolean hasProtocolLayer, Consumer<Member> extensionMemberListener) {
+			RunningListeners delegateCalls, Function<Mailbox<Notice>, DelegateLayer> layer) {
 		this.context = context;
 		this.delegates = delegates;
 		this.subscribers = subscribers;
 		this.vetoRunner = new VetoRunner(context, delegateCalls);
-		this.hasProtocolLayer = hasProtocolLayer;
 		this.observerNotifier = new ObserverNotifier(context, delegates.observer());
 		this.applicationMailbox = new Mailbox<>("that calls the delegates",
-				(notice) -> delegateCalls.run(() -> deliverToDelegate(notice)), context.runtime().blockingExecutor(),
+				(notice) -> delegateCalls.run(() -> call(delegates, notice)), context.runtime().blockingExecutor(),
 				Mailbox.Limits.of(context.config().eventQueueCapacity(), context.memory()), new Notice.OverflowRule(),
 				context.metrics().listenerMetrics(), context.runningListeners(), context::now);
-		this.extensionMemberListener = extensionMemberListener;
-		this.delegateNotifier = hasProtocolLayer ? this::notifyLayer : this.applicationMailbox::put;
+		this.layer = layer.apply(this.applicationMailbox);
+		UserDelegate user = delegates.user();
+		this.stateReceiver = (user != null && overridesMerge(user)) ? user : null;
 	}
 
-	/**
-	 * Returns the log level for member changes. It is DEBUG if there is a protocol layer,
-	 * which already logs them at INFO.
-	 */
+	private static boolean overridesMerge(UserDelegate delegate) {
+		try {
+			return delegate.getClass()
+				.getMethod("mergeRemoteState", byte[].class, boolean.class)
+				.getDeclaringClass() != UserDelegate.class;
+		}
+		catch (NoSuchMethodException | LinkageError ex) {
+			// A native image may lack the metadata. Waiting for a state is the safe
+			// guess.
+			return true;
+		}
+	}
+
 	public Level memberChangeLogLevel() {
-		return this.hasProtocolLayer ? Level.DEBUG : Level.INFO;
+		return this.layer.memberChangeLogLevel();
 	}
 
 	/**
@@ -95,17 +101,10 @@ public final class DelegateDispatcher {
 		return this.joiningLargeCluster;
 	}
 
-	/**
-	 * Called before a join that adds many members is merged in slices. A protocol layer
-	 * receives the remote state now as well as after the last slice, because it must
-	 * adopt the cluster's Lamport clocks first. Otherwise, peers could discard the events
-	 * and queries that it sends during the merge as too old.
-	 */
+	/** Called before a join that adds many members is merged in slices. */
 	public void beginLargeJoin(byte[] userState) {
 		this.joiningLargeCluster = true;
-		if (this.hasProtocolLayer) {
-			mergeUserState(userState, true);
-		}
+		this.layer.onLargeJoin(() -> mergeUserState(userState, true));
 	}
 
 	public void endLargeJoin() {
@@ -113,24 +112,21 @@ public final class DelegateDispatcher {
 	}
 
 	public void publishMemberEvent(MemberChange type, Member member) {
-		if (!this.hasProtocolLayer) {
-			this.extensionMemberListener.accept(member);
-		}
+		this.layer.onMemberChanged(member, true);
 		Notice change = new Notice.Change(new MemberlistEvent(type, member));
 		if (this.delegates.events() != null) {
-			this.delegateNotifier.accept(change);
+			this.layer.deliver(change);
 		}
 		this.subscribers.publish(change);
 	}
 
 	/** Reports that a failure has been confirmed later. Listeners get no second event. */
 	public void reportConfirmedFailure(Member member) {
-		if (!this.hasProtocolLayer) {
-			this.extensionMemberListener.accept(member);
-		}
-		else {
-			this.delegateNotifier.accept(new Notice.Change(new MemberlistEvent(MemberChange.FAILED, member)));
-		}
+		this.layer.onFailureConfirmed(member);
+	}
+
+	public void reportRemoval(Member member) {
+		this.layer.onMemberChanged(member, false);
 	}
 
 	/** Runs an application callback that takes no data. Thread-safe. */
@@ -143,7 +139,7 @@ public final class DelegateDispatcher {
 
 		Notice message = new Notice.Message(payload);
 		if (this.delegates.user() != null) {
-			this.delegateNotifier.accept(message);
+			this.layer.deliver(message);
 		}
 		this.subscribers.publish(message);
 	}
@@ -154,7 +150,7 @@ public final class DelegateDispatcher {
 	 * nothing to merge
 	 */
 	public CompletableFuture<Boolean> mergeUserState(byte[] state, boolean join) {
-		UserDelegate user = this.delegates.user();
+		UserDelegate user = this.stateReceiver;
 		if (user == null || state.length == 0) {
 			return CompletableFuture.completedFuture(true);
 		}
@@ -168,18 +164,26 @@ public final class DelegateDispatcher {
 				merged.complete(false);
 			}
 		}, state.length);
-		if (this.hasProtocolLayer) {
-			notifyLayer(call);
-		}
-		else if (!this.applicationMailbox.put(call)) {
+		if (!this.layer.deliver(call)) {
 			merged.complete(false);
 		}
 		return merged;
 	}
 
-	/** Returns whether the application receives the states of other members. */
+	/** Returns whether the application merges the states of other members. */
 	public boolean mergesState() {
-		return this.delegates.user() != null && !this.hasProtocolLayer;
+		return this.stateReceiver != null && this.layer.needsStateToStart();
+	}
+
+	/** See {@link DelegateLayer#collectState}. Without a delegate, it is immediate. */
+	public void collectUserState(boolean join, boolean refusable, Consumer<UserState> consumer) {
+		UserDelegate user = this.delegates.user();
+		if (user == null) {
+			consumer.accept(new UserState(new byte[0], true));
+		}
+		else {
+			this.layer.collectState(user, join, refusable, consumer);
+		}
 	}
 
 	/**
@@ -221,39 +225,19 @@ public final class DelegateDispatcher {
 		}
 	}
 
-	/** Calls the application through its mailbox, or the upper layer immediately. */
 	private void dispatchCall(Runnable work, int bytes) {
-		this.delegateNotifier.accept(new Notice.Call(work, bytes));
+		this.layer.deliver(new Notice.Call(work, bytes));
 	}
 
-	private void deliverToDelegate(Notice notice) {
-		if (notice instanceof Notice.Change change && this.delegates.events() != null) {
-			this.delegates.events().memberEvent(change.event());
+	static void call(Delegates delegates, Notice notice) {
+		if (notice instanceof Notice.Change change && delegates.events() != null) {
+			delegates.events().memberEvent(change.event());
 		}
-		else if (notice instanceof Notice.Message message && this.delegates.user() != null) {
-			this.delegates.user().message(message.payload());
+		else if (notice instanceof Notice.Message message && delegates.user() != null) {
+			delegates.user().message(message.payload());
 		}
 		else if (notice instanceof Notice.Call call) {
 			call.work().run();
-		}
-	}
-
-	/**
-	 * Calls the protocol layer. An exception from a member change is rethrown to stop the
-	 * member, because nothing would repair the layer's member list afterward. An
-	 * exception from any other notice is only logged and counted, since it is no worse
-	 * than a lost packet.
-	 */
-	private void notifyLayer(Notice notice) {
-		try {
-			deliverToDelegate(notice);
-		}
-		catch (RuntimeException | StackOverflowError ex) {
-			if (notice instanceof Notice.Change) {
-				throw ex;
-			}
-			this.context.metrics().listenerMetrics().recordFailure();
-			logger.error("The Serf protocol layer failed to handle a gossip notification", ex);
 		}
 	}
 

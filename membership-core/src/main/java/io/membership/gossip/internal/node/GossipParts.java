@@ -14,7 +14,9 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.delegate.ApplicationLayer;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
+import io.membership.gossip.internal.delegate.EventLoopLayer;
 import io.membership.gossip.internal.delegate.Notice;
 import io.membership.gossip.internal.delegate.VetoRunner;
 import io.membership.gossip.internal.diagnosis.AddressMonitor;
@@ -185,7 +187,6 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 			Subscribers<Notice> subscribers, RunningListeners runningListeners, MemberlistMetrics metrics,
 			SeedResolver resolver, @Nullable GossipParts before) {
 		NodeRuntime runtime = transport.runtime();
-		boolean layered = layer != null;
 		this.context = NodeContext.create(config, runtime, runningListeners, metrics, memory);
 		this.localAddress = localAddress;
 		this.transport = transport;
@@ -205,12 +206,11 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 
 		// Build the parts that call the application.
 		this.members = () -> view.published().all();
-		if (!layered) {
-			this.table.setRemovalListener((member) -> this.extension.onMemberChanged(member.toClusterMember(), false));
-		}
 		this.delegateDispatcher = new DelegateDispatcher(this.context, delegates, subscribers, this.delegateCalls,
-				layered, (member) -> this.extension.onMemberChanged(member.toClusterMember(), true));
-
+				(mailbox) -> (layer != null) ? new EventLoopLayer(this.context, delegates)
+						: new ApplicationLayer(this.context, mailbox,
+								(member, known) -> this.extension.onMemberChanged(member.toClusterMember(), known)));
+		this.table.setRemovalListener(this.delegateDispatcher::reportRemoval);
 		this.metadataDelegateExecutor = new LimitedExecutor(runtime.blockingExecutor(), 1);
 		BroadcastDelegate supplier = delegates.broadcasts();
 		this.suppliedBroadcasts = (supplier != null)
@@ -246,8 +246,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				this.capabilityRepair);
 
 		// Build push/pull and the parts that join, leave and diagnose.
-		LocalState localState = new LocalState(this.context, this.table, this.nameClaims, delegates.user(), layered,
-				this);
+		LocalState localState = new LocalState(this.table, this.nameClaims, this.delegateDispatcher, this);
 		this.pushPull = new PushPull(this.context, this.table, this.streams, localState,
 				new StateMerger(this.context, this.table, this.aliveGate, aliveValidator,
 						this.queues.membershipUpdates(), this.delegateDispatcher, this));

@@ -16,6 +16,7 @@ import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.context.PauseDetector;
 import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.gossip.internal.state.NameHolderCheck;
+import io.membership.gossip.internal.sync.Arrival;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.MemoryBudget;
@@ -165,6 +166,11 @@ public final class LayerContext {
 	/** Returns the counter of the user events that wait outside of the gossip queues. */
 	public BacklogCounter eventBacklog() {
 		return this.parts.context.eventBacklog();
+	}
+
+	/** Returns whether the member has found its cluster, for use on the event loop. */
+	public Arrival arrival() {
+		return this.parts.arrival;
 	}
 
 	/** Returns the pause detector, which is confined to the event loop. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.membership.gossip.ArrivalState;
@@ -78,9 +79,10 @@ public final class Arrival {
 	 */
 	private final List<CompletableFuture<?>> pendingMerges = new ArrayList<>();
 
-	private volatile ArrivalState state = ArrivalState.SEARCHING;
+	/** The merges of all application states that the delegate has yet to handle. */
+	private final List<CompletableFuture<?>> applicationMerges = new ArrayList<>();
 
-	private boolean firstAttemptEnded;
+	private volatile ArrivalState state = ArrivalState.SEARCHING;
 
 	/** Whether an established member has admitted this one, with or without a state. */
 	private boolean admitted;
@@ -102,12 +104,14 @@ public final class Arrival {
 
 	/**
 	 * Completes when an application that holds no state can start: the seeds have been
-	 * tried once, and the members that they list are known. If a seed has refused this
-	 * member or a delegate merges state, this is {@link #whenDecided()}.
+	 * tried once, and the delegates have handled the states that have arrived. If a seed
+	 * has refused this member or a delegate merges state, it includes
+	 * {@link #whenDecided()}.
 	 */
 	public CompletableFuture<?> whenAttempted() {
 		return this.attempted.thenCompose((done) -> (this.joiner.mergesState() || this.evidence.refusal() != null)
-				? this.decided : CompletableFuture.completedFuture(this.state));
+				? whenDecided() : CompletableFuture.completedFuture(this.state))
+			.thenCompose((state) -> whenMerged());
 	}
 
 	/**
@@ -123,12 +127,25 @@ public final class Arrival {
 		return this.established;
 	}
 
-	/** Completes when this many members are present, including this one. */
+	/**
+	 * Completes when this many members are present, including this one, and the delegates
+	 * have handled the states that have arrived by then.
+	 */
 	public CompletableFuture<?> whenPresent(int members) {
 		PresenceWait wait = new PresenceWait(members, new CompletableFuture<>());
 		this.presenceWaits.add(wait);
 		completePresenceWaits();
-		return wait.result();
+		return wait.result().thenCompose((present) -> whenMerged());
+	}
+
+	/** Later exchanges do not prolong this wait. */
+	private CompletableFuture<?> whenMerged() {
+		CompletableFuture<@Nullable Void> merged = new CompletableFuture<>();
+		this.joiner.awaitDelegates(
+				CompletableFuture.allOf(Stream.concat(this.pendingMerges.stream(), this.applicationMerges.stream())
+					.toArray(CompletableFuture[]::new)),
+				() -> merged.complete(null));
+		return merged;
 	}
 
 	public void start() {
@@ -152,13 +169,8 @@ public final class Arrival {
 	}
 
 	private void endFirstAttempt() {
-		if (!this.firstAttemptEnded) {
-			this.firstAttemptEnded = true;
-			whenDone(CompletableFuture.allOf(this.pendingMerges.toArray(CompletableFuture[]::new)), (done) -> {
-				acceptEmptyStateIfNoOtherIsExpected();
-				this.attempted.complete(null);
-			});
-		}
+		this.attempted.complete(null);
+		acceptEmptyStateIfNoOtherIsExpected();
 	}
 
 	private void scheduleNextRound() {
@@ -201,6 +213,10 @@ public final class Arrival {
 	 * @param handled completes when the delegates are done, with whether they succeeded
 	 */
 	public void onStateArrived(Message.PushPull remote, CompletableFuture<Boolean> handled) {
+		this.applicationMerges.removeIf(CompletableFuture::isDone);
+		if (remote.userState().length > 0 && this.joiner.mergesState()) {
+			this.applicationMerges.add(handled);
+		}
 		if (this.state.isEstablished() || remote.searching() || remote.nodes().isEmpty()) {
 			return;
 		}
@@ -216,7 +232,7 @@ public final class Arrival {
 			if (succeeded && complete) {
 				establish(ArrivalState.FOUND);
 			}
-			else if (this.firstAttemptEnded) {
+			else if (this.attempted.isDone()) {
 				acceptEmptyStateIfNoOtherIsExpected();
 			}
 		});
@@ -232,15 +248,18 @@ public final class Arrival {
 	/**
 	 * Runs when the grace has passed. An address that has accepted a connection without
 	 * sending a state may be a proxy or a paused process, so only an ack proves that a
-	 * state exists. The oldest peer is checked too, as it may have just become known.
+	 * state exists. The oldest peer is checked too, as it may have just become known, and
+	 * so is a seed that this member's own slow delegate has kept it from contacting.
 	 */
 	private void checkForRunningMembers() {
 		if (this.state.isEstablished()) {
 			return;
 		}
 		List<InetSocketAddress> unanswered = Stream
-			.concat(this.evidence.addressesOwingState(),
+			.of(this.evidence.addressesOwingState(),
+					this.joiner.seedsAwaitingLocalState().filter((seed) -> !this.evidence.hasAnswered(seed)),
 					peersByAge().limit(1).map(NodeRecord::address).filter((peer) -> !this.evidence.hasAnswered(peer)))
+			.flatMap(Function.identity())
 			.distinct()
 			.toList();
 		Duration timeout = (this.state == ArrivalState.SEARCHING) ? FIRST_PING_TIMEOUT
@@ -293,7 +312,6 @@ public final class Arrival {
 		logger.warn("This member has not joined its cluster. {}", advice);
 		leaveSearch(outcome);
 		this.decided.completeExceptionally(new ArrivalException(advice));
-		this.attempted.complete(null);
 	}
 
 	private void leaveSearch(ArrivalState outcome) {

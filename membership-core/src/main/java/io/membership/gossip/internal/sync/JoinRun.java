@@ -2,7 +2,6 @@ package io.membership.gossip.internal.sync;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
@@ -65,7 +64,7 @@ final class JoinRun {
 	private final Map<String, String> failures = new LinkedHashMap<>();
 
 	/** The exchanges in the result, until the delegates have handled their states. */
-	private final List<CompletableFuture<?>> merges = new ArrayList<>();
+	private final Map<InetSocketAddress, CompletableFuture<Boolean>> merges = new LinkedHashMap<>();
 
 	private Consumer<Set<InetSocketAddress>> seedsListener = (addresses) -> {
 	};
@@ -218,7 +217,7 @@ final class JoinRun {
 				this.joiner.scheduleFollowUpPushPull();
 			}
 			else {
-				this.merges.add(merged.handled());
+				this.merges.put(address, merged.handled());
 			}
 		}
 		onExchangeEnded(address);
@@ -257,10 +256,24 @@ final class JoinRun {
 		}
 		this.unansweredSeeds.forEach((seed) -> all.put(JoinAddress.describe(seed),
 				"no answer yet; the attempt continues in the background"));
-		this.onComplete.accept(new Joiner.Attempt(new JoinResult(this.reachedCount, all),
-				Set.copyOf(this.resolvedAddresses), this.firstReachedAddress, this.foundNewMembers,
-				this.foundReusedAddress, CompletableFuture.allOf(this.merges.toArray(CompletableFuture[]::new)),
+		JoinResult result = new JoinResult(this.reachedCount, all);
+		this.onComplete.accept(new Joiner.Attempt(result, Set.copyOf(this.resolvedAddresses), this.firstReachedAddress,
+				this.foundNewMembers, this.foundReusedAddress, whenMerged(result),
 				this.reachedCount == 0 && !this.seedsIncomplete && all.size() == this.closedLoopbackPorts));
+	}
+
+	private CompletableFuture<JoinResult> whenMerged(JoinResult result) {
+		return CompletableFuture.allOf(this.merges.values().toArray(CompletableFuture[]::new)).thenApply((done) -> {
+			List<InetSocketAddress> failed = this.merges.entrySet()
+				.stream()
+				.filter((merge) -> !merge.getValue().join())
+				.map(Map.Entry::getKey)
+				.toList();
+			Map<String, String> all = new LinkedHashMap<>(result.failures());
+			failed.forEach((address) -> all.put(Addresses.format(address),
+					"its state has arrived, but the delegate has not merged it; see this member's log"));
+			return new JoinResult(result.reached() - failed.size(), all);
+		});
 	}
 
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.gossip.Diagnosis;
@@ -33,6 +34,7 @@ import io.membership.gossip.internal.table.LostMembers;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.Cancellable;
 import io.membership.internal.runtime.LruMap;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
@@ -122,23 +124,33 @@ public final class Joiner {
 	 */
 	public void join(Collection<String> addresses, boolean awaitDelegates, Consumer<JoinResult> done) {
 		newJoinRun(Integer.MAX_VALUE, (address) -> true, (attempt) -> {
-			if (awaitDelegates && !attempt.handled().isDone()) {
-				awaitDelegates(attempt.handled(), () -> done.accept(attempt.result()));
+			Runnable report = () -> done.accept(attempt.handled().getNow(attempt.result()));
+			if (awaitDelegates) {
+				awaitDelegates(attempt.handled(), report);
 			}
 			else {
-				done.accept(attempt.result());
+				report.run();
 			}
 		}).addSeeds(addresses).finishAddingTargets();
 	}
 
-	private void awaitDelegates(CompletableFuture<?> handled, Runnable then) {
-		this.context.runtime().schedule(DELEGATE_TIMEOUT.toNanos(), () -> {
-			if (handled.complete(null)) {
-				logger.warn("A delegate has not handled a join within a minute, so the application continues without "
-						+ "the cluster's state or members. Take a thread dump to see where it is blocked");
+	/** Continues on the event loop when the delegates are done, or after a minute. */
+	void awaitDelegates(CompletableFuture<?> handled, Runnable then) {
+		if (handled.isDone()) {
+			then.run();
+			return;
+		}
+		CompletableFuture<?> ended = handled.copy();
+		Cancellable timer = this.context.runtime().schedule(DELEGATE_TIMEOUT.toNanos(), () -> {
+			if (ended.complete(null)) {
+				logger.warn("A join has not finished within a minute, so the application continues without the "
+						+ "cluster's state or members. Take a thread dump to see where a delegate is blocked");
 			}
 		});
-		handled.thenRun(() -> this.context.runtime().execute(then));
+		ended.thenRun(() -> this.context.runtime().execute(() -> {
+			timer.cancel();
+			then.run();
+		}));
 	}
 
 	boolean mergesState() {
@@ -163,6 +175,15 @@ public final class Joiner {
 	}
 
 	/**
+	 * Returns the seeds that have not been contacted, because the local state is slow.
+	 */
+	Stream<InetSocketAddress> seedsAwaitingLocalState() {
+		return this.openExchanges.stream()
+			.filter((exchange) -> exchange.seed && !exchange.connecting && !exchange.connected)
+			.map((exchange) -> exchange.address);
+	}
+
+	/**
 	 * Completes with whether a member answers a ping over TCP at any of the addresses.
 	 */
 	CompletableFuture<Boolean> pingAny(List<InetSocketAddress> addresses, Duration timeout) {
@@ -171,6 +192,9 @@ public final class Joiner {
 		for (InetSocketAddress address : addresses) {
 			this.streams.exchange(address, this.pinger.newPing(0, ""), timeout,
 					Streams.ReplyHandler.of((reply) -> answered.complete(true), (cause) -> {
+						if (RefusalAdvice.isMismatch(cause) && seedsAwaitingLocalState().anyMatch(address::equals)) {
+							this.evidence.onFailed(address, true, true, cause);
+						}
 						open.remove(address);
 						if (open.isEmpty()) {
 							answered.complete(false);
@@ -375,13 +399,13 @@ public final class Joiner {
 	 * @param foundNewMembers whether it discovered new live members
 	 * @param foundReusedAddress whether it found another node at the address of a member
 	 * @param handled completes on any thread when the delegates have handled what it has
-	 * brought
+	 * brought, with a result in which a state that was not merged is a failure
 	 * @param onlyClosedLoopbackPorts whether all of its addresses, if any, are known and
 	 * are closed ports of this machine
 	 */
 	public record Attempt(JoinResult result, Set<InetSocketAddress> resolvedSeeds,
 			@Nullable InetSocketAddress firstReachedAddress, boolean foundNewMembers, boolean foundReusedAddress,
-			CompletableFuture<?> handled, boolean onlyClosedLoopbackPorts) {
+			CompletableFuture<JoinResult> handled, boolean onlyClosedLoopbackPorts) {
 
 		/** Formats the failures as one line of bounded length that is safe to log. */
 		String formatFailures() {

@@ -36,8 +36,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Seeds that lead to the member itself. */
 class SelfJoinTests {
 
+	private static final String FIRST = "This member has found no established member, so it is the first of its cluster";
+
 	@AutoClose
-	private final RecordedLog log = new RecordedLog(Reconnector.class.getName(), Level.INFO);
+	private final RecordedLog log = new RecordedLog(Reconnector.class.getPackageName(), Level.INFO);
 
 	@Test
 	void aNameThatResolvesOnlyToTheMemberItselfIsRetriedSoon() throws IOException {
@@ -52,13 +54,13 @@ class SelfJoinTests {
 				(host) -> answer.toArray(InetAddress[]::new));
 		core.start();
 		cluster.advance(Duration.ofSeconds(12));
+		assertThat(this.log.messages()).containsExactly(FIRST);
 		SimulatedMember second = cluster.start("second");
 		answer.add(second.address().getAddress());
 		cluster.await("the new address is joined", () -> Memberlists.unsuspected(second).contains("first"),
 				Duration.ofSeconds(3));
 		cluster.advance(Duration.ofSeconds(1));
-		assertThat(this.log.messages()).containsExactly(
-				"The seeds lead to no other member so far, trying again in the background",
+		assertThat(this.log.messages()).containsExactly(FIRST, FIRST,
 				"Joined the cluster through 10.0.0.2:7946 (1 of 1 seeds reached)");
 	}
 
@@ -68,8 +70,7 @@ class SelfJoinTests {
 		cluster.startMemberlist("first",
 				(config) -> config.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946"))));
 		cluster.advance(Duration.ofMinutes(5));
-		assertThat(this.log.messages())
-			.containsExactly("The seeds lead only to this member, so it is the first of its cluster");
+		assertThat(this.log.messages()).containsExactly(FIRST);
 	}
 
 	@Test
