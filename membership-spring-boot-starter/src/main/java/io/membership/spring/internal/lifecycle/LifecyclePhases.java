@@ -32,6 +32,9 @@ public final class LifecyclePhases {
 
 	// Spring's executors and schedulers: DEFAULT_PHASE / 2
 
+	/** The channels that the application has opened by now have their state. */
+	public static final int BEFORE_WEB_SERVER = SmartLifecycle.DEFAULT_PHASE - 2049;
+
 	// Spring Boot's web servers: DEFAULT_PHASE - 2048
 
 	// Their graceful shutdown: DEFAULT_PHASE - 1024

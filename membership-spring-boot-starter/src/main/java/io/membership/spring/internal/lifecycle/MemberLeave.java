@@ -1,7 +1,9 @@
 package io.membership.spring.internal.lifecycle;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -32,7 +34,7 @@ public final class MemberLeave implements AopInfrastructureBean {
 	/** The leave, once it has begun. */
 	private final AtomicReference<@Nullable CompletableFuture<@Nullable Object>> leaveFuture = new AtomicReference<>();
 
-	private volatile BooleanSupplier postponeCondition = () -> false;
+	private final List<BooleanSupplier> postponeConditions = new CopyOnWriteArrayList<>();
 
 	public MemberLeave(LocalNode node, Duration timeout) {
 		this.node = node;
@@ -45,7 +47,7 @@ public final class MemberLeave implements AopInfrastructureBean {
 	 * @param condition is evaluated when the shutdown begins
 	 */
 	public void postponeIf(BooleanSupplier condition) {
-		this.postponeCondition = condition;
+		this.postponeConditions.add(condition);
 	}
 
 	/** Prepares for the next run of the member. */
@@ -61,7 +63,8 @@ public final class MemberLeave implements AopInfrastructureBean {
 		if (this.node.cluster().isPresent()) {
 			return runWithTimeoutLoggingFailure(() -> this.node.cluster().orElseThrow().announceLeave());
 		}
-		return this.postponeCondition.getAsBoolean() ? CompletableFuture.completedFuture(null) : complete();
+		return this.postponeConditions.stream().anyMatch(BooleanSupplier::getAsBoolean)
+				? CompletableFuture.completedFuture(null) : complete();
 	}
 
 	/** Leaves, once in each run. */

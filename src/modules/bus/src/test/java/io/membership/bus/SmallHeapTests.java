@@ -10,7 +10,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.membership.Subscription;
@@ -69,7 +68,8 @@ class SmallHeapTests {
 	private static final String MEMBERLIST = "membership.protocol=memberlist";
 
 	@RegisterExtension
-	final TestApplications applications = TestApplications.of(Application.class);
+	final TestApplications applications = TestApplications.of(Application.class)
+		.withProperties("membership.remote-events.packages=" + Text.class.getName());
 
 	@TempDir
 	private Path directory;
@@ -136,12 +136,8 @@ class SmallHeapTests {
 	private void assertDelivered(Way way, int count, int bytes, CapturedOutput output) {
 		int start = output.length();
 		send(way, count, bytes);
-		// A channel can have several exchanges in progress, which share the limit. One of
-		// them is then refused with a warning, and the state arrives all the same.
-		Supplier<List<String>> unexpected = () -> way.name().contains("CHANNEL") ? List.of()
-				: limitWarnings(output, start);
-		eventually(() -> assertThat(this.delivered.get() >= count || !unexpected.get().isEmpty()).isTrue());
-		assertThat(unexpected.get()).isEmpty();
+		eventually(() -> assertThat(this.delivered.get() >= count || !limitWarnings(output, start).isEmpty()).isTrue());
+		assertThat(limitWarnings(output, start)).isEmpty();
 		assertThat(this.delivered).hasValue(count);
 		this.applications.closeAll();
 	}
@@ -206,7 +202,7 @@ class SmallHeapTests {
 				open(seed, data);
 				Cluster joiner = small();
 				awaitChannels(joiner, seed);
-				open(joiner, new byte[0]).catchUp(Eventually.TIMEOUT);
+				open(joiner, new byte[0]);
 			}
 			case CHANNEL_CHANGE -> sendChange(data);
 		}
@@ -289,12 +285,11 @@ class SmallHeapTests {
 	}
 
 	private void publishRemoteEvent(int length) {
-		String[] properties = { "membership.remote-events.packages=" + Text.class.getName() };
 		AtomicInteger count = this.delivered;
-		ConfigurableApplicationContext receiver = start(true, properties);
+		ConfigurableApplicationContext receiver = start(true);
 		receiver.addApplicationListener(
 				ApplicationListener.forPayload((payload) -> count.addAndGet((payload instanceof Text) ? 1 : 0)));
-		ApplicationContext sender = start(true, properties);
+		ApplicationContext sender = start(true);
 		awaitChannels(sender.getBean(Cluster.class), receiver.getBean(Cluster.class));
 		sender.publishEvent(new Text("x".repeat(length)));
 	}

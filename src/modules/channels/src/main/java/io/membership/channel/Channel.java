@@ -16,17 +16,24 @@ import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.wire.ByteWriter;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * One channel of one member: sends changes through a {@link Topic}, and recovers missed
- * ones through the {@link ChannelExchange}. A message of the topic is one of: <pre>
+ * One channel in one run of a member: sends changes through a {@link Topic}, and recovers
+ * missed ones through the {@link ChannelExchange}. A message of the topic is one of:
+ * <pre>
  * 00 | change
  * 01            the sender has changes that it could not send: exchange states with it
- * </pre> Confined to the event loop, except for the methods of {@link StateChannel}.
+ * </pre> Confined to the event loop, except for the methods that
+ * {@link DefaultStateChannel} calls.
  */
-final class Channel implements StateChannel, Topic.Listener {
+final class Channel implements Topic.Listener {
 
-	private static final Duration DEFAULT_HANDOVER_TIMEOUT = Duration.ofSeconds(5);
+	private static final Logger logger = LoggerFactory.getLogger(Channel.class);
+
+	/** Only a backstop, because the leave has its own timeout. */
+	private static final Duration MAX_LEAVE_DURATION = Duration.ofMinutes(10);
 
 	private static final String TOPIC_PREFIX = "_channel/";
 
@@ -68,7 +75,8 @@ final class Channel implements StateChannel, Topic.Listener {
 
 	private boolean closed;
 
-	private volatile boolean closeRequested;
+	/** Whether the handover that precedes the leave has not ended. */
+	private boolean handingOver;
 
 	Channel(ExtensionHost context, ChannelMetrics metrics, Map<String, ClusterMember> members,
 			StateChannelConfig config, ReplicatedState state, Consumer<Channel> onClose) {
@@ -84,17 +92,11 @@ final class Channel implements StateChannel, Topic.Listener {
 		this.onClose = onClose;
 	}
 
-	@Override
-	public String name() {
+	String name() {
 		return this.config.name();
 	}
 
-	@Override
-	public void broadcast(byte[] change) {
-		if (change.length > this.config.maxStateBytes()) {
-			throw new IllegalArgumentException("A change of " + change.length + " bytes is over the limit of "
-					+ this.config.maxStateBytes() + " bytes of channel '" + name() + "'");
-		}
+	void broadcast(byte[] change) {
 		byte[] message = new ByteWriter().u8(TYPE_CHANGE).raw(change).toByteArray();
 		runOnEventLoop(() -> sendOrRequestResync(message));
 	}
@@ -155,11 +157,6 @@ final class Channel implements StateChannel, Topic.Listener {
 		});
 	}
 
-	@Override
-	public CompletableFuture<@Nullable Void> flush() {
-		return flush(DEFAULT_HANDOVER_TIMEOUT);
-	}
-
 	/** Flushes, and fails if a deferred change is not handed over in the given time. */
 	CompletableFuture<@Nullable Void> flush(Duration timeout) {
 		return this.loopCalls.call((result) -> runOnEventLoop(() -> {
@@ -177,14 +174,41 @@ final class Channel implements StateChannel, Topic.Listener {
 		}));
 	}
 
+	/** Completes when this member may leave without taking any of the state with it. */
+	CompletableFuture<?> handOverBeforeLeave() {
+		if (!this.exchange.catchUp().hasState() && !this.exchange.handover().hasDeferredChanges()) {
+			return this.resyncSent;
+		}
+		this.handingOver = true;
+		return handOver(MAX_LEAVE_DURATION).handle((merged, failure) -> {
+			this.handingOver = false;
+			if (!Boolean.TRUE.equals(merged) && !this.closed && !this.config.onEventLoop()) {
+				logger.info("No remaining member has channel {} open, so its state ends with this one", name());
+			}
+			return this.resyncSent;
+		}).thenCompose((resync) -> resync);
+	}
+
+	void reportUnconfirmedChanges() {
+		if (this.handingOver || this.exchange.handover().hasDeferredChanges()) {
+			logger.warn("Channel {} ends before another member has confirmed its state, so changes may be lost. {} {}",
+					name(),
+					this.handingOver ? "Raise membership.leave.timeout." : "Flush it, or leave the cluster first.",
+					this.exchange.adviseOnSize());
+		}
+	}
+
+	CompletableFuture<@Nullable Void> whenFetched() {
+		return this.exchange.catchUp().whenFetched();
+	}
+
 	private CompletableFuture<Boolean> handOver(Duration timeout) {
 		return this.closed
 				? CompletableFuture.failedFuture(new IllegalStateException("Channel '" + name() + "' is closed"))
 				: this.exchange.handover().start(timeout);
 	}
 
-	@Override
-	public CompletableFuture<Boolean> catchUp(Duration timeout) {
+	CompletableFuture<Boolean> catchUp(Duration timeout) {
 		return this.loopCalls.call((result) -> runOnEventLoop(() -> {
 			if (this.closed) {
 				result.complete(false);
@@ -195,40 +219,29 @@ final class Channel implements StateChannel, Topic.Listener {
 		}));
 	}
 
-	@Override
-	public void exchangeSoon() {
+	void exchangeSoon() {
 		runOnEventLoop(this.exchange::exchangeSoon);
 	}
 
-	@Override
-	public void exchangeSoon(String member) {
+	void exchangeSoon(String member) {
 		runOnEventLoop(() -> this.exchange.exchangeSoon(member));
 	}
 
-	@Override
-	public ChannelMetrics metrics() {
+	ChannelMetrics metrics() {
 		return this.metrics;
 	}
 
-	@Override
-	public void close() {
+	void close() {
 		runOnEventLoop(() -> {
 			if (!this.closed && this.topic != null) {
 				this.closed = true;
+				reportUnconfirmedChanges();
 				this.topic.close();
 				this.exchange.catchUp().close();
 				this.exchange.handover().close();
 				this.onClose.accept(this);
 			}
 		});
-		// Set the flag last. It allows a new channel with the same name, which must be
-		// opened on the event loop after the task above has closed this one.
-		this.closeRequested = true;
-	}
-
-	/** Returns whether another channel may take this name. Any thread. */
-	boolean isCloseRequested() {
-		return this.closeRequested;
 	}
 
 	@Override

@@ -22,13 +22,17 @@ public interface Channels {
 	}
 
 	/**
-	 * Opens a channel on which members replicate a state. It is closed when the member
-	 * shuts down; open it again after a restart.
+	 * Opens a channel on which members replicate a state. The channel fetches the state
+	 * from another member, and does so again after each restart of this one. If the
+	 * member is not running, the channel begins when it starts. A Spring application does
+	 * not become ready before the channels that it has opened have their state.
+	 * <p>
+	 * A channel that was opened in an earlier run of the member is closed and replaced.
 	 * @param settings name and settings; must be the same on every member
 	 * @param state this member's copy of the state
 	 * @return the channel
-	 * @throws IllegalStateException if the member is not running, has an open channel of
-	 * that name, or speaks a version of Serf's protocol without tags
+	 * @throws IllegalStateException if the member already has an open channel of that
+	 * name, or speaks a version of Serf's protocol without tags
 	 * @throws io.membership.ConfigException if its tags leave no room for
 	 * {@link StateChannel#TAG}
 	 */

@@ -1,12 +1,16 @@
 package io.membership.channel;
 
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.ConfigException;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.Topics;
+import io.membership.cluster.Cluster;
 import io.membership.gossip.Membership;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.ChannelSupport;
@@ -23,6 +27,8 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 
 	private static final Logger logger = LoggerFactory.getLogger(DefaultChannels.class);
 
+	private static final Duration DEFAULT_HANDOVER_TIMEOUT = Duration.ofSeconds(5);
+
 	private final String memberName;
 
 	private final TopicMetrics topicMetrics = new TopicMetrics();
@@ -31,18 +37,60 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 
 	private volatile @Nullable OpenChannels openChannels;
 
-	private DefaultChannels(String memberName) {
-		this.memberName = memberName;
+	/** The channels that the application has not closed. Guarded by this object. */
+	private final Map<String, DefaultStateChannel> channelsByName = new LinkedHashMap<>();
+
+	private volatile Duration handoverTimeout = DEFAULT_HANDOVER_TIMEOUT;
+
+	private DefaultChannels(Membership membership) {
+		this.memberName = membership.name();
+		if (membership instanceof Cluster cluster) {
+			setLeaveTimeout(cluster.config().leave().broadcastTimeout());
+		}
 	}
 
 	@Override
-	public StateChannel open(StateChannelConfig settings, ReplicatedState state) {
-		OpenChannels current = this.openChannels;
-		if (current == null || !current.isRunning()) {
-			throw notRunningException();
+	public synchronized StateChannel open(StateChannelConfig settings, ReplicatedState state) {
+		DefaultStateChannel previous = this.channelsByName.get(settings.name());
+		if (previous != null) {
+			if (!previous.hasOutlivedItsRun()) {
+				throw new IllegalStateException("Channel '" + settings.name() + "' is already open");
+			}
+			previous.close();
 		}
-		return current.open(settings, state,
+		DefaultStateChannel channel = new DefaultStateChannel(this, settings, state,
 				this.channelMetrics.computeIfAbsent(settings.name(), (name) -> new ChannelMetrics()));
+		OpenChannels current = this.openChannels;
+		if (current != null && !current.isStopped()) {
+			channel.begin(current);
+		}
+		this.channelsByName.put(settings.name(), channel);
+		return channel;
+	}
+
+	synchronized void remove(DefaultStateChannel channel) {
+		this.channelsByName.remove(channel.name(), channel);
+	}
+
+	@Override
+	public synchronized boolean hasChannelOffEventLoop() {
+		return this.channelsByName.values().stream().anyMatch((channel) -> !channel.config().onEventLoop());
+	}
+
+	@Override
+	public CompletableFuture<?> whenFetched() {
+		OpenChannels current = this.openChannels;
+		return (current != null) ? current.whenFetched() : CompletableFuture.failedFuture(notRunningException());
+	}
+
+	@Override
+	public void setLeaveTimeout(Duration timeout) {
+		// Zero disables the wait at shutdown, but a caller of flush() wants to wait.
+		this.handoverTimeout = timeout.isZero() ? DEFAULT_HANDOVER_TIMEOUT : timeout;
+	}
+
+	Duration handoverTimeout() {
+		return this.handoverTimeout;
 	}
 
 	@Override
@@ -59,12 +107,12 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 		return this.topicMetrics;
 	}
 
-	private IllegalStateException notRunningException() {
+	IllegalStateException notRunningException() {
 		return new IllegalStateException("Member '" + this.memberName + "' is not running");
 	}
 
 	@Override
-	public ExtensionHandler start(ExtensionHost context) {
+	public synchronized ExtensionHandler start(ExtensionHost context) {
 		OpenChannels started = new OpenChannels(context, this.topicMetrics);
 		this.openChannels = started;
 		try {
@@ -81,12 +129,13 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 							+ "and cache evictions without a report: {}",
 					ChannelSupport.TAG, SafeText.of(ex.getMessage()));
 		}
+		this.channelsByName.values().forEach((channel) -> channel.begin(started));
 		return started;
 	}
 
 	static DefaultChannels of(Membership membership) {
 		return (DefaultChannels) InternalMemberlist.of(membership.memberlist())
-			.getOrCreateExtension(() -> new DefaultChannels(membership.name()));
+			.getOrCreateExtension(() -> new DefaultChannels(membership));
 	}
 
 }

@@ -4,7 +4,8 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
@@ -20,12 +21,13 @@ import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The topics and open channels of one run of a member. Confined to the event loop, except
- * for {@link #latestByName}.
+ * for the methods that say otherwise.
  */
 final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
@@ -46,8 +48,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	private final Map<String, Channel> channelsByName = new LinkedHashMap<>();
 
-	/** The channel that was last opened under each name. Any thread. */
-	private final Map<String, Channel> latestByName = new ConcurrentHashMap<>();
+	private volatile boolean stopped;
 
 	OpenChannels(ExtensionHost context, TopicMetrics metrics) {
 		this.localName = context.nodeContext().name();
@@ -62,23 +63,32 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		return this.topics;
 	}
 
-	boolean isRunning() {
-		return this.host.loopCalls().isOpen();
+	/** Returns whether this run has ended. Any thread. */
+	boolean isStopped() {
+		return this.stopped;
 	}
 
 	/** Opens a channel. Any thread. */
-	StateChannel open(StateChannelConfig settings, ReplicatedState state, ChannelMetrics metrics) {
+	Channel open(StateChannelConfig settings, ReplicatedState state, ChannelMetrics metrics) {
 		this.channelSupport.checkTagFits();
 		Channel channel = new Channel(this.host, metrics, this.peersWithChannels, settings, state, this::close);
-		if (!channel.equals(this.latestByName.merge(settings.name(), channel,
-				(old, next) -> old.isCloseRequested() ? next : old))) {
-			throw new IllegalStateException("Channel '" + settings.name() + "' is already open");
-		}
 		// Reserve room for the channels tag before returning, so that tags which the
 		// application sets next cannot use it up.
 		this.channelSupport.setTagRequired(true);
 		this.runtime.execute(() -> open(channel));
 		return channel;
+	}
+
+	/** Waits for the state of each open channel. Any thread. */
+	CompletableFuture<?> whenFetched() {
+		return this.host.loopCalls()
+			.<@Nullable Void>call(
+					(result) -> forAllChannels(Channel::whenFetched).whenComplete(result::completeOrFail));
+	}
+
+	private CompletableFuture<Void> forAllChannels(Function<Channel, CompletableFuture<?>> step) {
+		return CompletableFuture
+			.allOf(this.channelsByName.values().stream().map(step).toArray(CompletableFuture[]::new));
 	}
 
 	private void open(Channel channel) {
@@ -110,7 +120,6 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	}
 
 	private void close(Channel channel) {
-		this.latestByName.remove(channel.name(), channel);
 		this.channelsByName.remove(channel.name(), channel);
 		if (this.channelsByName.isEmpty()) {
 			this.peersWithChannels.clear();
@@ -187,11 +196,13 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	@Override
 	public void flush(Runnable then) {
-		this.topics.flush(then);
+		forAllChannels(Channel::handOverBeforeLeave).thenRun(() -> this.topics.flush(then));
 	}
 
 	@Override
 	public void stop() {
+		this.stopped = true;
+		this.channelsByName.values().forEach(Channel::reportUnconfirmedChanges);
 		this.topics.reportAbandonedMessages();
 	}
 

@@ -39,8 +39,8 @@ public interface StateChannel extends AutoCloseable {
 	 * Sends a change to the other members. This member must already have applied it to
 	 * its own copy. A change that exceeds about 1 MiB or finds the send queue full is
 	 * <em>deferred</em>: the other members are asked to exchange states with this one
-	 * instead, which takes longer, and is logged and counted. It is lost if this member
-	 * stops before they have fetched it.
+	 * instead, which takes longer, and is counted. While this member is not running,
+	 * nothing is sent: the change is passed on with its copy after the next start.
 	 * @param change the change, in the form that {@link ReplicatedState#merge} accepts
 	 * @throws IllegalArgumentException if it exceeds
 	 * {@link StateChannelConfig#maxStateBytes()}
@@ -49,30 +49,32 @@ public interface StateChannel extends AutoCloseable {
 
 	/**
 	 * Waits until all present members have acknowledged the changes broadcast so far. A
-	 * member acknowledges a change when it has queued it for merging, and a deferred one
-	 * when it has scheduled the exchange. A member that does not respond delays the
-	 * result until it is declared failed.
-	 * @return completes off the event loop; fails if this member shuts down first
+	 * member acknowledges a change when it has queued it for merging. A member that does
+	 * not respond delays the result until it is declared failed. If a change was
+	 * deferred, this also waits until another member has merged it, unless none has the
+	 * channel open. A graceful leave hands the state over in the same way.
+	 * @return completes off the event loop; fails if this member is not running or shuts
+	 * down first, or if no member has merged a deferred change within
+	 * {@code membership.leave.timeout}
 	 */
 	CompletableFuture<@Nullable Void> flush();
 
 	/**
-	 * Fetches the state from another member immediately, for a member that has just
-	 * started. If the first attempt to join through the seeds is still in progress, waits
-	 * for it, but for no more than half of the timeout. Call this right after opening the
-	 * channel: until then, this member answers the catch-ups of other members with its
-	 * empty copy, and this call logs a warning if it has.
+	 * Fetches the state from another member immediately. Opening the channel does that
+	 * too, so call this only to wait for the state, to learn whether there was one, or to
+	 * refresh an outdated copy.
 	 * <p>
 	 * While a call is waiting, this member counts as lacking the state, and answers no
 	 * other member's catch-up. If the first call times out, that continues while this
 	 * member keeps trying in the background. Once all members with the state have left or
 	 * failed, its next change starts a new state, as on one side of a network partition.
-	 * @param timeout the longest time to wait; if another call is already waiting, its
-	 * timeout applies
+	 * @param timeout the longest time to wait once this member has found its cluster, or
+	 * is the first of it; if another call is already waiting, its timeout applies
 	 * @return completes off the event loop with {@code true} when the state of another
-	 * member has been merged, or with {@code false} if no known member has the state,
-	 * which includes a member that has not joined yet; fails with a
-	 * {@link java.util.concurrent.TimeoutException} if none has sent it in time
+	 * member has been merged, or with {@code false} if no known member has the state. The
+	 * first call also counts the fetch at the opening. Fails with a
+	 * {@link java.util.concurrent.TimeoutException} if none has sent it in time, and with
+	 * an {@link IllegalStateException} if this member is not running or could not join
 	 */
 	CompletableFuture<Boolean> catchUp(Duration timeout);
 

@@ -260,7 +260,8 @@ class CatchUpTests {
 		run(1);
 		joiner.snapshots = 0;
 		ChannelMessage summary = new ChannelMessage.Summary("words", "holder", 1, new byte[ChannelMessage.HASH_BYTES]);
-		((Channel) joiner.channel).runOnEventLoop(() -> ((Channel) joiner.channel).receive(summary, 0));
+		Channel channel = ((DefaultStateChannel) joiner.channel).current();
+		channel.runOnEventLoop(() -> channel.receive(summary, 0));
 		run(1);
 		assertThat(joiner.snapshots).isZero();
 	}

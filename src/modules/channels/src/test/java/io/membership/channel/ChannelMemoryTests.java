@@ -267,7 +267,7 @@ class ChannelMemoryTests {
 	private void deliver(State state, ChannelMessage message) {
 		InternalCluster.of(this.target.cluster())
 			.runtime()
-			.execute(() -> ((Channel) state.channel).receive(message, 0));
+			.execute(() -> ((DefaultStateChannel) state.channel).current().receive(message, 0));
 		this.world.advance(Duration.ofMillis(5));
 	}
 

@@ -157,7 +157,7 @@ class MemberlistChannelTests {
 		SimulatedMember member = this.cluster.members().get(0);
 		assertThatIllegalStateException().isThrownBy(() -> new Words(member)).withMessageContaining("already open");
 		this.cluster.await(member.memberlist().shutdown());
-		assertThatIllegalStateException().isThrownBy(() -> new Words(member)).withMessageContaining("not running");
+		assertThat(new Words(member).channel.flush()).isCompletedExceptionally();
 	}
 
 	private void form(int count) {

@@ -33,12 +33,12 @@ import org.springframework.context.annotation.Configuration;
 
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Replaces all instances of a replicated store twice, with the memory budget of a 128 MB
  * heap. The old instances stop as soon as the new ones are ready. Each acknowledged write
- * must be there when a new instance is ready, unless its startup fails or a warning says
- * why. Each row also states which of these happens, so that none can pass by an excuse.
+ * must be there when a new instance is ready, unless its startup fails.
  */
 @Tag("ci")
 @ExtendWith(OutputCaptureExtension.class)
@@ -56,24 +56,41 @@ class RollingRestartTests {
 
 	@ParameterizedTest(name = "{0}: {1} bytes, state {2} ms, merge {3} ms, {4} together")
 	@CsvSource(textBlock = """
-			# store,  bytes,   state ms, merge ms, joiners, timeout s, outcome
-			delegate, 100,     0,        0,        3,       60,        kept
-			delegate, 6000000, 0,        0,        1,       60,        kept
-			delegate, 100,     1500,     0,        1,       60,        kept
-			delegate, 100,     0,        2000,     1,       60,        kept
-			delegate, 500000,  1200,     300,      3,       60,        kept
-			delegate, 7000000, 0,        0,        1,       60,        raise membership.limits.memory
-			delegate, 100,     2500,     0,        1,       2,         has not arrived
-			channel,  100,     0,        0,        3,       60,        kept
-			channel,  6000000, 0,        0,        1,       60,        kept
-			channel,  100,     1500,     0,        1,       60,        kept
-			channel,  100,     0,        2000,     1,       60,        kept
-			channel,  500000,  500,      300,      3,       60,        kept
-			channel,  7000000, 0,        0,        1,       3,         the startup fails
-			channel,  100,     4000,     0,        3,       3,         the startup fails
+			# store,  bytes,   state ms, merge ms, joiners
+			delegate, 100,     0,        0,        3
+			delegate, 6000000, 0,        0,        3
+			delegate, 100,     1500,     0,        1
+			delegate, 100,     0,        2000,     1
+			delegate, 500000,  1200,     300,      3
+			channel,  100,     0,        0,        3
+			channel,  6000000, 0,        0,        3
+			channel,  100,     1500,     0,        1
+			channel,  100,     0,        2000,     1
+			channel,  500000,  500,      300,      3
 			""")
-	void acknowledgedWritesSurviveOrTheLossIsReported(String kind, int bytes, int stateMillis, int mergeMillis,
-			int joiners, int timeoutSeconds, String outcome, CapturedOutput output) {
+	void acknowledgedWritesSurvive(String kind, int bytes, int stateMillis, int mergeMillis, int joiners) {
+		Settings settings = startFirst(kind, bytes, stateMillis, mergeMillis, 60);
+		assertThat(replaceAll("second", joiners, settings)).containsExactly(KEPT);
+		assertThat(replaceAll("third", 1, settings)).containsExactly(KEPT);
+	}
+
+	/** Each row waits for the minute after which a startup gives up. */
+	@ParameterizedTest(name = "{0}: {1} bytes, state {2} ms")
+	@CsvSource(textBlock = """
+			# store,  bytes,   state ms, timeout s, advice
+			delegate, 7000000, 0,        60,        membership.limits.memory
+			delegate, 100,     2500,     2,         has not arrived
+			channel,  7000000, 0,        60,        membership.limits.memory
+			""")
+	@Tag("slow")
+	void theStartupFailsIfTheStateCannotBeFetched(String kind, int bytes, int stateMillis, int timeoutSeconds,
+			String advice, CapturedOutput output) {
+		Settings settings = startFirst(kind, bytes, stateMillis, 0, timeoutSeconds);
+		assertThatException().isThrownBy(() -> start("second", settings, this.applications.running()));
+		assertThat(output.getAll()).containsSubsequence("APPLICATION FAILED TO START", advice);
+	}
+
+	private Settings startFirst(String kind, int bytes, int stateMillis, int mergeMillis, int timeoutSeconds) {
 		Settings settings = new Settings(kind.equals("channel"), Duration.ofMillis(stateMillis),
 				Duration.ofMillis(mergeMillis), Duration.ofSeconds(timeoutSeconds));
 		Store first = start("first", settings, List.of()).store();
@@ -82,17 +99,7 @@ class RollingRestartTests {
 		first.entries.add(Base64.getEncoder().encodeToString(filler));
 		write(first, "first");
 		this.acknowledged.addAll(first.entries);
-		Set<String> outcomes = replaceAll("second", joiners, settings);
-		if (outcomes.equals(Set.of(KEPT))) {
-			outcomes = replaceAll("third", 1, settings);
-		}
-		if (outcome.equals(KEPT) || outcome.equals(FAILED)) {
-			assertThat(outcomes).containsExactly(outcome);
-		}
-		else {
-			assertThat(outcomes).containsExactly("lost");
-			assertThat(output.getAll().lines()).anyMatch((line) -> line.contains("WARN") && line.contains(outcome));
-		}
+		return settings;
 	}
 
 	/** Returns the distinct outcomes of the new instances. */
@@ -209,7 +216,6 @@ class RollingRestartTests {
 		public void onApplicationEvent(ApplicationStartedEvent event) {
 			Cluster cluster = event.getApplicationContext().getBean(Cluster.class);
 			this.channel = Channels.of(cluster).open(StateChannelConfig.of("store"), this);
-			this.channel.catchUp(this.settings.timeout()).join();
 		}
 
 		@Override

@@ -362,12 +362,14 @@ class StateChannelTests {
 	}
 
 	@Test
-	void aChannelCannotBeOpenedTwiceOrBeforeStartup() {
+	void aChannelCannotBeOpenedTwiceOrFlushedBeforeStartup() {
 		form(1);
 		assertThatIllegalStateException().isThrownBy(() -> this.nodes.get(0).open())
 			.withMessage("Channel 'words' is already open");
 		InternalCluster fresh = InternalCluster.create(ClusterConfig.of(MemberlistConfig.lan("fresh")),
 				InternalSimulation.of(this.world.simulation()).transportFactory());
+		assertThat(Channels.of(fresh).open(StateChannelConfig.of("words"), new Node.Words()).flush())
+			.isCompletedExceptionally();
 		assertThatIllegalStateException()
 			.isThrownBy(() -> Channels.of(fresh).open(StateChannelConfig.of("words"), new Node.Words()));
 		assertThatIllegalStateException().isThrownBy(fresh::runtime);

@@ -1,15 +1,18 @@
 package io.membership.channel.autoconfigure;
 
+import java.time.Duration;
+
 import io.membership.channel.Channels;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.metrics.TopicMeters;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.lifecycle.LifecyclePhases;
+import io.membership.spring.internal.lifecycle.MemberLeave;
 import io.membership.spring.internal.metrics.ClusterNameTag;
 import io.micrometer.core.instrument.MeterRegistry;
 
-import org.springframework.aop.framework.AopInfrastructureBean;
-import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
@@ -29,17 +32,23 @@ public final class MembershipChannelsAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	ChannelsInitializer membershipChannelsInitializer(ClusterRuntime runtime) {
-		return new ChannelsInitializer(runtime);
+	StateWait membershipChannelStateWait(ClusterRuntime runtime, ObjectProvider<MemberLeave> leaves) {
+		InternalChannels channels = InternalChannels.of(Channels.of(runtime.node().membership()));
+		channels.setLeaveTimeout(runtime.properties().leave().timeout());
+		// With memberlist's protocol, a member normally leaves as soon as the shutdown
+		// begins. Postpone that, or the changes of the remaining work would be lost.
+		leaves.ifAvailable((leave) -> leave.postponeIf(channels::hasChannelOffEventLoop));
+		return new StateWait(channels, !Duration.ZERO.equals(runtime.properties().waitForJoin()));
 	}
 
-	record ChannelsInitializer(ClusterRuntime runtime) implements InitializingBean, AopInfrastructureBean {
+	@Bean
+	StateWait.Phase membershipChannelStateAfterModules(StateWait wait) {
+		return new StateWait.Phase(wait, LifecyclePhases.AFTER_MODULES);
+	}
 
-		@Override
-		public void afterPropertiesSet() {
-			Channels.of(this.runtime.node().membership());
-		}
-
+	@Bean
+	StateWait.Phase membershipChannelStateBeforeWebServer(StateWait wait) {
+		return new StateWait.Phase(wait, LifecyclePhases.BEFORE_WEB_SERVER);
 	}
 
 	@Configuration(proxyBeanMethods = false)

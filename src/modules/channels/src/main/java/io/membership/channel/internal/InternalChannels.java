@@ -1,5 +1,8 @@
 package io.membership.channel.internal;
 
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
 import io.membership.channel.Channels;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.Topics;
@@ -18,5 +21,19 @@ public interface InternalChannels extends Channels {
 	Topics topics();
 
 	TopicMetrics metrics();
+
+	/**
+	 * Waits until each open channel has its state, or knows that no member has one.
+	 * @return completes off the event loop; fails with an
+	 * {@link io.membership.gossip.internal.ArrivalException} if a state cannot be
+	 * fetched, and otherwise if the member is not running
+	 */
+	CompletableFuture<?> whenFetched();
+
+	/** Returns whether a channel is open that is not part of the protocol. */
+	boolean hasChannelOffEventLoop();
+
+	/** Sets the time within which a flush must hand over deferred changes. */
+	void setLeaveTimeout(Duration timeout);
 
 }

@@ -1,0 +1,103 @@
+package io.membership.channel.autoconfigure;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.membership.channel.internal.InternalChannels;
+import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+import io.membership.spring.internal.lifecycle.StartupWait;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.SmartApplicationListener;
+
+/**
+ * Holds the startup until each open channel has its state, and fails it if one cannot be
+ * fetched. An application can open a channel at any step, so this waits again before each
+ * step that lets work in.
+ */
+final class StateWait implements SmartApplicationListener, AopInfrastructureBean {
+
+	private final InternalChannels channels;
+
+	private final boolean enabled;
+
+	/** Distinguishes the startup from a later change of the readiness. */
+	private final AtomicBoolean becomingReady = new AtomicBoolean();
+
+	StateWait(InternalChannels channels, boolean enabled) {
+		this.channels = channels;
+		this.enabled = enabled;
+	}
+
+	@Override
+	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+		return ApplicationReadyEvent.class.isAssignableFrom(type)
+				|| AvailabilityChangeEvent.class.isAssignableFrom(type);
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		if (event instanceof ApplicationReadyEvent) {
+			await();
+			this.becomingReady.set(true);
+		}
+		// A listener of the ready event may have opened another channel.
+		else if (event instanceof AvailabilityChangeEvent<?> change
+				&& change.getState() == ReadinessState.ACCEPTING_TRAFFIC && this.becomingReady.getAndSet(false)) {
+			await();
+		}
+	}
+
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	/** An asynchronous multicaster would neither hold nor fail the startup. */
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
+	}
+
+	private void await() {
+		if (this.enabled) {
+			StartupWait.await(this.channels.whenFetched());
+		}
+	}
+
+	/** Waits in one phase of each start of the context. */
+	static final class Phase extends MembershipLifecycle {
+
+		private final StateWait wait;
+
+		private volatile boolean running;
+
+		Phase(StateWait wait, int phase) {
+			super(phase);
+			this.wait = wait;
+		}
+
+		@Override
+		public void start() {
+			this.wait.await();
+			this.running = true;
+		}
+
+		@Override
+		protected CompletableFuture<?> stopAsync() {
+			this.running = false;
+			return CompletableFuture.completedFuture(null);
+		}
+
+		@Override
+		public boolean isRunning() {
+			return this.running;
+		}
+
+	}
+
+}
