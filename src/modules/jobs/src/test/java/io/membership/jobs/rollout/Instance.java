@@ -1,0 +1,154 @@
+package io.membership.jobs.rollout;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.sync.Arrival;
+import io.membership.jobs.Coordination;
+import io.membership.jobs.QuorumConfig;
+import io.membership.jobs.internal.guard.SimulatedScheduler;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.spring.internal.LocalNode;
+
+/** An application with a store and jobs, which starts and stops as the starter does. */
+final class Instance {
+
+	enum Phase {
+
+		STARTING, READY, STOPPING, GONE
+
+	}
+
+	static final List<String> JOBS = List.of("job-0", "job-1", "job-2", "job-3");
+
+	private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
+
+	final SimulatedMember member;
+
+	final Store store;
+
+	/** Whether its settings differ from the cluster's. */
+	final boolean mismatched;
+
+	private final SimulatedCluster cluster;
+
+	private final Oracle oracle;
+
+	private final LocalNode node;
+
+	private final SimulatedScheduler scheduler;
+
+	private Phase phase = Phase.STARTING;
+
+	/** Starts the member. */
+	Instance(SimulatedCluster cluster, Oracle oracle, String name, Store.Kind kind,
+			UnaryOperator<MemberlistConfig> settings, boolean mismatched) {
+		this.cluster = cluster;
+		this.oracle = oracle;
+		this.mismatched = mismatched;
+		this.store = kind.factory.get();
+		this.member = kind.usesSerf ? cluster.start(name, (config) -> config.withMemberlist(settings))
+				: cluster.startMemberlist(name, cluster.simulation().nextAddress(), settings, this.store.delegates());
+		this.node = new LocalNode(kind.usesSerf ? this.member.cluster() : this.member.memberlist());
+		Coordination coordination = Coordination.of(this.node.membership(), QuorumConfig.DEFAULT);
+		// As the guard does before the member starts
+		coordination.lastRun(JOBS.get(0));
+		coordination.start();
+		this.scheduler = new SimulatedScheduler(this.node, coordination);
+	}
+
+	/**
+	 * Continues the startup until the instance is ready or has failed.
+	 * @param timeToOpen how long other beans take before the store is opened
+	 * @param schedulesEarly whether the jobs do not wait for the startup, as with
+	 * {@code wait-for-join=0s}
+	 */
+	void start(Duration timeToOpen, boolean schedulesEarly) {
+		if (schedulesEarly) {
+			scheduleJobs();
+		}
+		this.node.memberlist()
+			.onArrival(Arrival::whenAttempted)
+			.thenCompose((attempted) -> after(timeToOpen))
+			.thenCompose((elapsed) -> CompletableFuture.allOf(this.store.open(this.node),
+					this.node.memberlist().onArrival(Arrival::whenDecided)))
+			.whenComplete((started, failure) -> outsideOfMember(() -> onStartupEnded(failure, !schedulesEarly)));
+	}
+
+	private void onStartupEnded(Throwable failure, boolean scheduleJobs) {
+		if (this.phase != Phase.STARTING) {
+			return;
+		}
+		if (failure != null) {
+			this.oracle.onFailed(this, failure);
+			stop();
+			return;
+		}
+		this.phase = Phase.READY;
+		this.oracle.onReady(this);
+		if (scheduleJobs) {
+			scheduleJobs();
+		}
+	}
+
+	/** The jobs take turns, so that a trigger is due in each second. */
+	private void scheduleJobs() {
+		for (String job : JOBS) {
+			this.scheduler.schedule(job, JOBS.indexOf(job) + "/" + JOBS.size() + " * * * * *",
+					(trigger) -> this.oracle.onRun(this, job, trigger));
+		}
+	}
+
+	/** Begins a graceful stop. As in the starter, it continues if a step fails. */
+	void stop() {
+		this.phase = Phase.STOPPING;
+		this.scheduler.drain();
+		CompletableFuture<?> announced = this.node.cluster()
+			.<CompletableFuture<?>>map(InternalCluster::announceLeave)
+			.orElse(CompletableFuture.completedFuture(null));
+		ended(announced).thenCompose((done) -> ended(this.node.leave(LEAVE_TIMEOUT)))
+			.thenCompose((done) -> ended(this.node.membership().shutdown()))
+			.thenRun(() -> this.phase = Phase.GONE);
+	}
+
+	void crash() {
+		this.phase = Phase.GONE;
+		this.member.crash();
+		this.oracle.onCrashed(this);
+	}
+
+	boolean is(Phase phase) {
+		return this.phase == phase;
+	}
+
+	InetSocketAddress address() {
+		return this.member.address();
+	}
+
+	private static CompletableFuture<?> ended(CompletableFuture<?> step) {
+		return step.handle((result, failure) -> null);
+	}
+
+	private CompletableFuture<?> after(Duration delay) {
+		CompletableFuture<?> elapsed = new CompletableFuture<>();
+		this.cluster.simulation().after(delay, () -> elapsed.complete(null));
+		return elapsed;
+	}
+
+	/** A future would swallow the oracle's exceptions. */
+	private void outsideOfMember(Runnable action) {
+		this.cluster.simulation().after(Duration.ZERO, action);
+	}
+
+	@Override
+	public String toString() {
+		return this.member.name();
+	}
+
+}
