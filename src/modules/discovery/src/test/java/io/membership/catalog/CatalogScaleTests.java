@@ -77,7 +77,7 @@ class CatalogScaleTests {
 		long start = System.nanoTime();
 		result(joiner.join(List.of(Addresses.format(seed.memberlist().localMember().address())), false), "the join");
 		if (waitForCatalog) {
-			result(services.catchUp(Duration.ofMinutes(1)), "the catalog");
+			result(services.components().channel().catchUp(Duration.ofMinutes(1)), "the catalog");
 		}
 		await("the catalog").until(() -> services.catalog().count(HealthStatus.PASSING) == 10 * MEMBERS);
 		Duration took = Duration.ofNanos(System.nanoTime() - start);

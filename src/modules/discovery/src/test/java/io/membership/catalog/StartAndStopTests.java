@@ -42,7 +42,10 @@ class StartAndStopTests {
 		this.cluster.node(0).member.crash();
 		List<CompletableFuture<Integer>> found = IntStream.range(0, 12).mapToObj((i) -> {
 			ServiceDiscovery services = start("new" + i, plain.member.joinAddress());
-			return services.catchUp(TIMEOUT).thenApply((merged) -> services.catalog().passing("stock").size());
+			return services.components()
+				.channel()
+				.catchUp(TIMEOUT)
+				.thenApply((merged) -> services.catalog().passing("stock").size());
 		}).toList();
 		this.cluster.awaitAsserted(() -> assertThat(found).allMatch(CompletableFuture::isDone), 2);
 		assertThat(found).allSatisfy((instances) -> assertThat(instances.join()).isGreaterThanOrEqualTo(3));
@@ -81,7 +84,7 @@ class StartAndStopTests {
 	void theMembersOfANewClusterDoNotWaitForEachOther() {
 		SimulatedMember seed = this.cluster.startWithoutCatalog("seed").member;
 		List<CompletableFuture<Boolean>> all = IntStream.range(0, 8)
-			.mapToObj((i) -> start("new" + i, seed.joinAddress()).catchUp(TIMEOUT))
+			.mapToObj((i) -> start("new" + i, seed.joinAddress()).components().channel().catchUp(TIMEOUT))
 			.toList();
 		this.cluster.awaitAsserted(() -> assertThat(all).allMatch(CompletableFuture::isDone), 2);
 		assertThat(all).noneMatch(CompletableFuture::isCompletedExceptionally);
@@ -170,7 +173,7 @@ class StartAndStopTests {
 	}
 
 	private void assertCatchUp(ServiceDiscovery services, boolean merged, int seconds) {
-		CompletableFuture<Boolean> result = services.catchUp(TIMEOUT);
+		CompletableFuture<Boolean> result = services.components().channel().catchUp(TIMEOUT);
 		this.cluster.awaitAsserted(() -> assertThat(result).isDone(), seconds);
 		assertThat(result).isCompletedWithValue(merged);
 	}

@@ -2,7 +2,10 @@ package io.membership.jobs;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The registered jobs and their latest runs. Kept when the member restarts in the same
@@ -14,7 +17,7 @@ final class JobRegistry {
 
 	final LastRuns lastRuns = new LastRuns();
 
-	private volatile boolean needsMemberReports;
+	private final CompletableFuture<@Nullable Void> reportsNeeded = new CompletableFuture<>();
 
 	/** Returns the jobs that this member can run, or is still running. */
 	List<Job> jobsToReport() {
@@ -22,16 +25,16 @@ final class JobRegistry {
 	}
 
 	/**
-	 * Returns whether the application has used jobs, owners or last runs. Until then, the
-	 * member does not open the channel for {@link MemberReports}.
+	 * Completes when the application first uses jobs, owners or last runs. Until then,
+	 * the member does not open the channel for {@link MemberReports}.
 	 */
-	boolean needsMemberReports() {
-		return this.needsMemberReports;
+	CompletableFuture<?> whenReportsNeeded() {
+		return this.reportsNeeded;
 	}
 
 	void enableMemberReports() {
-		if (!this.needsMemberReports) {
-			this.needsMemberReports = true;
+		if (!this.reportsNeeded.isDone()) {
+			this.reportsNeeded.complete(null);
 		}
 	}
 

@@ -1,10 +1,8 @@
 package io.membership.catalog.internal;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -165,20 +163,6 @@ public final class ServiceDiscovery implements AutoCloseable {
 				() -> this.cluster.memberlist().count(MemberStatus.ALIVE), this.metrics, sync);
 		local.addBackend(sync, syncer::onServicesChanged);
 		syncers.add(syncer);
-	}
-
-	/**
-	 * Fetches the catalog from another member immediately, see
-	 * {@link StateChannel#catchUp}.
-	 * @param timeout the longest time to try
-	 * @return completes with {@code true} when lookups return the services of the other
-	 * members, or with {@code false} if no known member has a catalog; fails after the
-	 * timeout, or if service discovery was never started
-	 */
-	public CompletableFuture<Boolean> catchUp(Duration timeout) {
-		Components current = this.components.get();
-		return (current != null) ? current.channel().catchUp(timeout)
-				: CompletableFuture.failedFuture(this.eventLoopCalls.notRunningException());
 	}
 
 	public LocalServices local() {

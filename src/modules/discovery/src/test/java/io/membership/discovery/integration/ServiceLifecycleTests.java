@@ -4,6 +4,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,10 @@ import io.membership.catalog.ServiceRegistration;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.discovery.ServiceRegisteredEvent;
+import io.membership.gossip.ArrivalState;
+import io.membership.gossip.SeedProvider;
+import io.membership.spring.autoconfigure.MemberlistConfigCustomizer;
+import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -87,9 +92,22 @@ class ServiceLifecycleTests {
 	}
 
 	@Test
-	void anApplicationWhoseSeedsAreDownStartsAndLogsTheProblem(CapturedOutput output) {
-		this.applications.start("shop", "membership.join=127.0.0.1:1");
-		assertThat(output).contains("because no other member was reached through the seeds");
+	void anApplicationWhoseSeedsAreDownStartsAsTheFirstOfItsCluster() {
+		ConfigurableApplicationContext shop = this.applications.start("shop", "membership.join=127.0.0.1:1");
+		assertThat(shop.getBean(ClusterRuntime.class).node().memberlist().arrivalState()).isEqualTo(ArrivalState.FIRST);
+	}
+
+	@Test
+	void startupWaitsUntilTheSearchForTheClusterHasEnded() {
+		SeedProvider broken = () -> {
+			throw new IllegalStateException("provoked by the test");
+		};
+		MemberlistConfigCustomizer seeds = (config) -> config
+			.withSeeds((join) -> join.withProvider(broken).withGrace(Duration.ofSeconds(2)));
+		ConfigurableApplicationContext shop = this.applications
+			.withInitializer((it) -> it.registerBean(MemberlistConfigCustomizer.class, () -> seeds))
+			.start("shop", "membership.encryption.required=false");
+		assertThat(shop.getBean(ClusterRuntime.class).node().memberlist().arrivalState()).isEqualTo(ArrivalState.FIRST);
 	}
 
 	@ParameterizedTest

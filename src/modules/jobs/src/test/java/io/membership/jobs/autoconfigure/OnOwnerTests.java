@@ -1,5 +1,6 @@
 package io.membership.jobs.autoconfigure;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -10,6 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
+import io.membership.gossip.ArrivalState;
+import io.membership.gossip.SeedProvider;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.Job;
 import io.membership.jobs.OnOwner;
@@ -18,6 +21,7 @@ import io.membership.jobs.Quorum;
 import io.membership.jobs.event.OwnersChangedEvent;
 import io.membership.jobs.internal.JobsRuntime;
 import io.membership.jobs.internal.actuate.JobsEndpointContributor.JobDescriptor;
+import io.membership.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.actuate.ClusterEndpoint;
@@ -150,6 +154,29 @@ class OnOwnerTests {
 			.start("one", "membership.bind-port=" + port, "membership.join=localhost:" + port);
 		await("the work").until(() -> context.getBean(Work.class).runs() > 0);
 		assertThat(context.getBean(Owners.class).isOwner("billing")).isTrue();
+	}
+
+	@Test
+	@Tag("ci")
+	void startupWaitsUntilTheSearchForTheClusterHasEnded() {
+		assertThat(arrivalAfterStartup(Application.class, Duration.ofSeconds(2))).isEqualTo(ArrivalState.FIRST);
+	}
+
+	@Test
+	void anApplicationWithoutJobsStartsWhileItIsSearching() {
+		assertThat(arrivalAfterStartup(Parent.class, Duration.ofHours(1))).isEqualTo(ArrivalState.SEARCHING);
+	}
+
+	private ArrivalState arrivalAfterStartup(Class<?> application, Duration grace) {
+		SeedProvider broken = () -> {
+			throw new IllegalStateException("provoked by the test");
+		};
+		MemberlistConfigCustomizer seeds = (config) -> config
+			.withSeeds((join) -> join.withProvider(broken).withGrace(grace));
+		ConfigurableApplicationContext context = this.applications.withSources(application)
+			.withInitializer((it) -> it.registerBean(MemberlistConfigCustomizer.class, () -> seeds))
+			.start("one", "membership.encryption.required=false");
+		return context.getBean(ClusterRuntime.class).node().memberlist().arrivalState();
 	}
 
 	@Test

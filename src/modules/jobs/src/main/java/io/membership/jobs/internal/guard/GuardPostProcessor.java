@@ -299,11 +299,6 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 				method.getDeclaringClass().getSimpleName(), method.getName(), key);
 	}
 
-	/** Returns whether Spring schedules a job in this context. */
-	public boolean hasScheduledJobs() {
-		return this.taskChecks.keySet().stream().anyMatch(this::hasTask);
-	}
-
 	private boolean hasTask(Method method) {
 		return this.taskChecks.getOrDefault(method, () -> false).getAsBoolean();
 	}
