@@ -168,6 +168,9 @@ public sealed interface Message {
 	record Alive(long incarnation, String node, byte @Nullable [] addr, int port, byte @Nullable [] meta,
 			byte @Nullable [] vsn, int extensions, long run) implements Message {
 
+		/** Capability: accepts links. */
+		public static final int CAPABILITY_LINKS = 128;
+
 		/** Capability: socket-based failure detection. */
 		public static final int CAPABILITY_EXIT_WATCH = 64;
 

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.send.Links;
 import io.membership.gossip.internal.sync.Arrival;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.LoopCalls;
@@ -72,6 +73,11 @@ public final class ExtensionHost {
 	/** Returns the owner of the question whether this member has found its cluster. */
 	public Arrival arrival() {
 		return this.parts.arrival;
+	}
+
+	/** Returns the sender of messages that are too large for a packet. */
+	public Links links() {
+		return this.parts.links;
 	}
 
 	/** Returns the size of the largest message that fits into a packet. */

@@ -33,6 +33,7 @@ import io.membership.gossip.internal.probe.SuspicionPolicy;
 import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.BroadcastQueues;
 import io.membership.gossip.internal.send.Gossiper;
+import io.membership.gossip.internal.send.Links;
 import io.membership.gossip.internal.send.PacketSender;
 import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.StateRepair;
@@ -112,6 +113,8 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	final PacketSender sender;
 
 	final Streams streams;
+
+	final Links links;
 
 	ExtensionHandler extension = ExtensionHandler.NONE;
 
@@ -202,6 +205,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 		this.sender = new PacketSender(transport, packetCodec, this.queues, view, metrics,
 				config.gossip().udpBufferSize());
 		this.streams = new Streams(transport, frames, metrics);
+		this.links = new Links(this.context, this.table, this.streams);
 		OpenJoins joins = new OpenJoins(this.context);
 
 		// Build the parts that call the application.

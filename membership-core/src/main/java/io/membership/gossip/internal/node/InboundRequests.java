@@ -245,7 +245,7 @@ final class InboundRequests {
 			switch (kind) {
 				case WATCH -> InboundRequests.this.socketFailureDetector.acceptWatchRequest(this.from, body, this.reply,
 						InboundRequests.this.codec);
-				case CHANNEL -> {
+				case CHANNEL, SEGMENT, STATUS -> {
 					this.reply.close();
 					try {
 						InboundRequests.this.extension.get().receive(new Message.Extension(kind, body));
@@ -254,7 +254,7 @@ final class InboundRequests {
 						recordDrop(ex.reason(), this.from);
 					}
 				}
-				case SEGMENT, STATUS, RECIPIENT -> rejectUnknownType();
+				case RECIPIENT -> rejectUnknownType();
 			}
 		}
 

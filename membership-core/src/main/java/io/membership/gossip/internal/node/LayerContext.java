@@ -15,6 +15,7 @@ import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.context.PauseDetector;
 import io.membership.gossip.internal.send.BroadcastQueues;
+import io.membership.gossip.internal.send.Links;
 import io.membership.gossip.internal.state.NameHolderCheck;
 import io.membership.gossip.internal.sync.Arrival;
 import io.membership.gossip.internal.table.NodeRecord;
@@ -171,6 +172,11 @@ public final class LayerContext {
 	/** Returns whether the member has found its cluster, for use on the event loop. */
 	public Arrival arrival() {
 		return this.parts.arrival;
+	}
+
+	/** Returns the sender of messages that are too large for a packet. */
+	public Links links() {
+		return this.parts.links;
 	}
 
 	/** Returns the pause detector, which is confined to the event loop. */

@@ -132,7 +132,7 @@ public final class LocalMember {
 	}
 
 	private int extensionFlags() {
-		return Message.Alive.CAPABILITY_RECIPIENT_CHECK
+		return Message.Alive.CAPABILITY_RECIPIENT_CHECK | Message.Alive.CAPABILITY_LINKS
 				| (this.supportsChannels ? Message.Alive.CAPABILITY_CHANNELS : 0)
 				| (this.context.config().probe().exitWatch() ? Message.Alive.CAPABILITY_EXIT_WATCH : 0);
 	}
