@@ -31,12 +31,12 @@ import io.membership.cluster.internal.members.Members;
 import io.membership.cluster.internal.members.Retention;
 import io.membership.cluster.internal.members.TagAnnouncer;
 import io.membership.cluster.internal.query.IncomingQuery;
+import io.membership.cluster.internal.query.LargeMessages;
 import io.membership.cluster.internal.query.NameConflicts;
 import io.membership.cluster.internal.query.NameLossHandler;
 import io.membership.cluster.internal.query.PendingQueries;
 import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.QuerySender;
-import io.membership.cluster.internal.query.QueryStreams;
 import io.membership.cluster.internal.query.Replies;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.LayerContext;
@@ -141,13 +141,13 @@ final class ClusterParts {
 				persistent.subscribers()::isBacklogged, gossip.eventBacklog());
 
 		this.pendingQueries = new PendingQueries(context.name());
-		QueryStreams streams = new QueryStreams(context, memberlist);
-		Replies replies = new Replies(context, memberlist, this.members, this.pendingQueries, streams, calls,
+		LargeMessages largeMessages = new LargeMessages(context, gossip.links());
+		Replies replies = new Replies(context, memberlist, this.members, this.pendingQueries, largeMessages, calls,
 				this::receiveMessage);
 		this.queryReceiver = new QueryReceiver(context, this.clocks.query(), persistent.tags(), this.broadcasts,
 				replies, eventDispatcher);
 		this.querySender = new QuerySender(context, this.clocks, memberlist, this.members, this.broadcasts,
-				this.pendingQueries, this.queryReceiver, calls, streams, gossip::getOrRequestRunId);
+				this.pendingQueries, this.queryReceiver, calls, largeMessages, gossip::getOrRequestRunId);
 		this.shutdown = new Shutdown(context, this.pendingQueries, this.outgoingEvents, coalescing, this.snapshot);
 		NameLossHandler nameLossHandler = new NameLossHandler(context, lifecycle, gossip, this.members,
 				this::rejoinCluster);

@@ -76,7 +76,7 @@ public final class QuerySender {
 
 	private final LoopCalls loopCalls;
 
-	private final QueryStreams streams;
+	private final LargeMessages largeMessages;
 
 	private final ToLongFunction<String> runIdLookup;
 
@@ -88,8 +88,8 @@ public final class QuerySender {
 
 	public QuerySender(ClusterContext context, Clocks clocks, Memberlist memberlist, Members members,
 			Broadcasts broadcasts, PendingQueries pendingQueries, QueryReceiver receiver, LoopCalls loopCalls,
-			QueryStreams streams, ToLongFunction<String> runIdLookup) {
-		this.streams = streams;
+			LargeMessages largeMessages, ToLongFunction<String> runIdLookup) {
+		this.largeMessages = largeMessages;
 		this.runIdLookup = runIdLookup;
 		this.context = context;
 		this.clocks = clocks;
@@ -250,7 +250,7 @@ public final class QuerySender {
 	}
 
 	private void registerAndTransmit(OutgoingQuery query, SerfMessage.Query message) {
-		// A query for a stream is encoded later, when a connection is available.
+		// A query for a link is encoded later, when its turn comes.
 		byte[] traced = message.isOnStream() ? new byte[0] : SerfCodec.encode(message);
 		byte[] encoded = (message.isOnStream() || fitsInPacket(message, traced)) ? traced
 				: SerfCodec.encode(message.withoutTrace());
@@ -306,12 +306,16 @@ public final class QuerySender {
 			.gossip()
 			.interval()
 			.dividedBy(GOSSIP_TO_RETRANSMIT_INTERVAL_RATIO);
+		// A retransmission must not run the query a second time. That could happen if the
+		// recipient has forgotten this sender after a long delay, or if its run ID is
+		// unknown and it has restarted.
+		long repeatNanos = message.isForSpecificRun() ? DirectQueries.MAX_QUERY_START_DELAY.toNanos() : 0;
 		if (message.isOnStream()) {
-			// Send only the remaining timeout. Otherwise, the time spent waiting for a
-			// connection would extend the recipient's deadline.
-			CompletableFuture<Void> sent = this.streams.send(target.address(), message.timeoutNanos(),
-					(left) -> SerfCodec.encode(message.withTimeout(left)));
-			query.whenClosed(() -> sent.cancel(false));
+			// Send only the remaining timeout. Otherwise, the time spent waiting for the
+			// link would extend the recipient's deadline.
+			CompletableFuture<@Nullable Void> sent = this.largeMessages.send(target.name(), target.address(),
+					message.timeoutNanos(), repeatNanos, (left) -> SerfCodec.encode(message.withTimeout(left)));
+			query.whenClosed(() -> sent.complete(null));
 			sent.whenComplete((nothing, failure) -> {
 				// Ignore a timeout, because the deadline timer closes the query.
 				if (failure != null && !(failure instanceof TimeoutException)) {
@@ -323,12 +327,8 @@ public final class QuerySender {
 			return;
 		}
 		this.memberlist.sendBestEffort(target, encoded);
-		// A retransmission must not run the query a second time. That could happen if the
-		// recipient has forgotten this sender after a long delay, or if its run ID is
-		// unknown and it has restarted. After startBy, retransmissions therefore only ask
-		// for the cached reply.
-		long startBy = this.context.now()
-				+ (message.isForSpecificRun() ? DirectQueries.MAX_QUERY_START_DELAY.toNanos() : 0);
+		// After startBy, retransmissions only ask for the cached reply.
+		long startBy = this.context.now() + repeatNanos;
 		scheduleRetransmission(query.id(), delay, () -> (this.context.now() - startBy < 0) ? encoded
 				: SerfCodec.encode(message.asReplyOnlyRetransmission()));
 	}

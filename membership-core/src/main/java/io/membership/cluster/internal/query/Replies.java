@@ -57,15 +57,15 @@ public final class Replies {
 
 	private final DirectQueries directQueries;
 
-	private final QueryStreams streams;
+	private final LargeMessages largeMessages;
 
 	private final LoopCalls loopCalls;
 
 	private final Consumer<byte[]> localInbox;
 
 	public Replies(ClusterContext context, Memberlist memberlist, Members members, PendingQueries pendingQueries,
-			QueryStreams streams, LoopCalls loopCalls, Consumer<byte[]> localInbox) {
-		this.streams = streams;
+			LargeMessages largeMessages, LoopCalls loopCalls, Consumer<byte[]> localInbox) {
+		this.largeMessages = largeMessages;
 		this.context = context;
 		this.memberlist = memberlist;
 		this.members = members;
@@ -82,8 +82,8 @@ public final class Replies {
 	 * @return completes off the event loop when it was sent
 	 */
 	CompletableFuture<@Nullable Void> send(SerfMessage.Query query, byte[] encoded) {
-		// A query that arrived on a stream is never retransmitted, so nothing would
-		// recover a lost reply packet. Reply on a stream as well.
+		// A large query is not repeated once it has arrived, so nothing would recover a
+		// lost reply packet. Reply on a link as well.
 		return query.isOnStream() ? sendReliable(query, encoded) : sendPacket(query, encoded);
 	}
 
@@ -97,8 +97,8 @@ public final class Replies {
 	}
 
 	/**
-	 * Sends a reply on a stream, once. If that fails before the query's deadline, sends a
-	 * refusal in a packet instead. Any thread.
+	 * Sends a reply on a link. If that fails before the query's deadline, sends a refusal
+	 * in a packet instead. Any thread.
 	 * @param request the query, with the time that its sender still waits as the timeout
 	 * @param encoded the answer
 	 * @return completes off the event loop when it was sent
@@ -114,7 +114,10 @@ public final class Replies {
 				return CompletableFuture
 					.failedFuture(new IOException("There is " + reason + "; raise membership.limits.memory"));
 			}
-			return this.streams.send(address, query.timeoutNanos(), (left) -> encoded).whenComplete((sent, failure) -> {
+			// The sender of the query counts only the first reply of each member.
+			CompletableFuture<@Nullable Void> acknowledged = this.largeMessages.send(query.sourceNode(), address,
+					query.timeoutNanos(), Long.MAX_VALUE, (left) -> encoded);
+			return acknowledged.whenComplete((sent, failure) -> {
 				memory.adjustUsed(-size);
 				if (failure != null && !(failure instanceof TimeoutException)) {
 					sendPacket(query, encodeRefusal(query, "the response could not be sent over TCP: "
@@ -126,8 +129,8 @@ public final class Replies {
 
 	/**
 	 * Returns whether the answer to a direct query can be sent in a packet, which is much
-	 * cheaper than a stream. If the packet is lost, the sender repeats its query and gets
-	 * the cached answer. Any thread.
+	 * cheaper than opening a link. If the packet is lost, the sender repeats its query
+	 * and gets the cached answer. Any thread.
 	 */
 	boolean fitsDirectReplyPacket(SerfMessage.Query query, byte[] encoded) {
 		return query.noBroadcast() && !query.isOnStream() && encoded.length <= this.memberlist.maxBroadcastBytes();
