@@ -16,6 +16,7 @@ import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.node.ChannelSupport;
 import io.membership.gossip.internal.node.ExtensionHandler;
 import io.membership.gossip.internal.node.ExtensionHost;
+import io.membership.gossip.internal.send.Links;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.NodeRuntime;
@@ -224,6 +225,11 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	@Override
 	public void send(InetSocketAddress to, Message.Extension message) {
 		this.host.sendPacket(to, message);
+	}
+
+	@Override
+	public void sendOnLink(String member, InetSocketAddress to, Links.Transfer transfer) {
+		this.host.links().send(member, to, transfer);
 	}
 
 	@Override

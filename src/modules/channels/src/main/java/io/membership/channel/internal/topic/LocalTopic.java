@@ -50,6 +50,9 @@ final class LocalTopic implements Topic {
 	/** {@code null} while the topic is closed. */
 	@Nullable Listener listener;
 
+	/** The memory that received segments of this topic use beyond the budget. */
+	long overdraftBytes;
+
 	private final Peers peers;
 
 	private final SendQueue queue;
@@ -215,7 +218,7 @@ final class LocalTopic implements Topic {
 		List<Runnable> callbacks = new ArrayList<>();
 		long end = this.buffer.end().segment();
 		long demand = this.queue.isEmpty() ? end : sending.sendableSegmentLimit();
-		int room = this.peers.network.maxMessageBytes() - TopicPacket.MAX_HEADER_BYTES - this.name.length();
+		int room = (end < demand) ? segmentRoom() : 0;
 		while (!this.queue.isEmpty() && this.buffer.end().segment() < demand && tryFreeBufferSpace(sending, end)) {
 			this.queue.moveSegment(this.buffer, room, this.buffer.bytes() >= this.bufferLimitBytes, callbacks);
 		}
@@ -230,6 +233,19 @@ final class LocalTopic implements Topic {
 		}
 		this.blockedSinceNanos = this.queue.isEmpty() ? null : now;
 		callbacks.forEach(Runnable::run);
+	}
+
+	/**
+	 * Returns the maximum size of the next segments. All receivers get the same segments,
+	 * so they must fit into a datagram while one that is known, or has yet to be found,
+	 * may lack links.
+	 */
+	private int segmentRoom() {
+		boolean links = !this.retaining && !this.peers.all().isEmpty();
+		for (Peer peer : this.peers.all()) {
+			links &= peer.hasLinks || !(peer.status.isPresent() || this.failedAtNanosByPeer.containsKey(peer));
+		}
+		return Math.max(links ? TopicPacket.MAX_SEGMENT_BYTES : 0, this.peers.datagramRoom(this.name));
 	}
 
 	/** Evicts segments that no responsive receiver needs, if the buffer is full. */

@@ -13,8 +13,8 @@ final class Peer {
 
 	private static final long NANOS_PER_MILLI = 1_000_000;
 
-	/** Limits the effect of a sample that includes a pause of either side. */
-	private static final long MAX_RTT_SAMPLE_NANOS = 500 * NANOS_PER_MILLI;
+	/** Limits the effect of a response time that includes a pause of either side. */
+	private static final long MAX_RESPONSE_TIME_NANOS = 500 * NANOS_PER_MILLI;
 
 	/** How long to use a forwarder before trying the direct path again. */
 	private static final long FORWARDER_EXPIRY_NANOS = 1000 * NANOS_PER_MILLI;
@@ -42,11 +42,11 @@ final class Peer {
 
 	long statusChangedAtNanos;
 
-	private long smoothedRttNanos = 10 * NANOS_PER_MILLI;
+	/** Whether this run accepts segments on links. */
+	boolean hasLinks;
 
-	private long rttVariationNanos = 5 * NANOS_PER_MILLI;
-
-	private boolean hasRttSample;
+	/** How long its latest status took. */
+	long responseTimeNanos = 10 * NANOS_PER_MILLI;
 
 	private long forwarderId;
 
@@ -64,26 +64,13 @@ final class Peer {
 		return StableHash.of(name + '\0' + run) | 1;
 	}
 
-	/** Updates the estimate of the round-trip time, as in RFC 6298, section 2. */
-	void recordRtt(long nanos) {
-		long sample = Math.min(nanos, MAX_RTT_SAMPLE_NANOS);
-		this.rttVariationNanos = this.hasRttSample
-				? (3 * this.rttVariationNanos + Math.abs(this.smoothedRttNanos - sample)) / 4 : sample / 4;
-		this.smoothedRttNanos = this.hasRttSample ? (7 * this.smoothedRttNanos + sample) / 8 : sample;
-		this.hasRttSample = true;
-	}
-
 	/**
-	 * Returns the time after which a segment that a later one has overtaken counts as
-	 * lost. The lower bound tolerates reordering on a fast network.
+	 * Returns the time to wait for a status before probing. An early probe causes no
+	 * retransmission, but a fixed time would multiply the packets between regions.
 	 */
-	long lossDetectionDelayNanos() {
-		return this.smoothedRttNanos + Math.max(4 * this.rttVariationNanos, 2 * NANOS_PER_MILLI);
-	}
-
-	/** Returns the time to wait for an acknowledgment (RFC 9002, section 6.2.1). */
 	long probeTimeoutNanos() {
-		return lossDetectionDelayNanos() + TopicPacket.ACK_DELAY_NANOS;
+		return Math.min(this.responseTimeNanos, MAX_RESPONSE_TIME_NANOS) * 5 / 4 + TopicPacket.ACK_DELAY_NANOS
+				+ 2 * NANOS_PER_MILLI;
 	}
 
 	/**

@@ -150,10 +150,18 @@ final class Peers {
 		return new Route(this.localId, to.id, (forwarder != null && forwarder.status.isPresent()) ? via : 0);
 	}
 
-	/** Sends a packet to the advertised address of its next hop. */
+	/** Returns the size of the largest segment of a topic that fits into a datagram. */
+	int datagramRoom(String topic) {
+		return this.network.maxMessageBytes() - TopicPacket.MAX_HEADER_BYTES - topic.length();
+	}
+
+	@Nullable Peer nextHop(Route route) {
+		return get((route.via() != 0 && route.via() != this.localId) ? route.via() : route.to());
+	}
+
+	/** Sends a datagram to the advertised address of its next hop. */
 	void send(TopicPacket message) {
-		Route route = message.route();
-		Peer next = get((route.via() != 0 && route.via() != this.localId) ? route.via() : route.to());
+		Peer next = nextHop(message.route());
 		if (next != null) {
 			this.network.send(next.address, message.encode());
 		}

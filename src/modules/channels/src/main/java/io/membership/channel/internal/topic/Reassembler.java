@@ -48,7 +48,7 @@ final class Reassembler {
 
 	/** Returns whether there is memory for a segment. */
 	boolean hasMemoryFor(Content content) {
-		long used = this.memory.used() - ((this.partialMessage != null) ? this.partialMessage.capacity() : 0);
+		long used = this.memory.used() - reservedBytes();
 		return content.firstFragment() == null
 				|| used + content.fragmentedMessageLength() <= Math.max(MIN_MEMORY_BYTES, this.memory.limit());
 	}
@@ -91,6 +91,11 @@ final class Reassembler {
 		this.memory.adjustUsed(-this.partialMessage.capacity());
 		this.partialMessage = null;
 		return 1;
+	}
+
+	/** Returns the size of the message in progress, or 0. */
+	int reservedBytes() {
+		return (this.partialMessage != null) ? this.partialMessage.capacity() : 0;
 	}
 
 	boolean isIdle() {

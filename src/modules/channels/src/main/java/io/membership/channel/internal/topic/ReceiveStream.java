@@ -2,9 +2,12 @@ package io.membership.channel.internal.topic;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 
 import io.membership.MemberStatus;
@@ -28,6 +31,9 @@ final class ReceiveStream {
 
 	/** Silence after which an incomplete stream releases its memory. */
 	static final long EXPIRY_NANOS = Duration.ofSeconds(30).toNanos();
+
+	/** A status has one bit for each segment. */
+	private static final int MAX_SEGMENTS_AHEAD = Long.SIZE;
 
 	private static final long MIN_DELIVERY_RETRY_NANOS = Duration.ofMillis(1).toNanos();
 
@@ -55,7 +61,13 @@ final class ReceiveStream {
 	/** The undelivered messages of the current segment. */
 	private final Deque<byte[]> undeliveredMessages = new ArrayDeque<>(1);
 
+	/** The segments that count toward {@link LocalTopic#overdraftBytes}. */
+	private final List<BufferedSegment> overdrawnSegments = new ArrayList<>();
+
 	private final Alarm alarm;
+
+	/** The segment of the undelivered messages, which keeps its memory until they go. */
+	private @Nullable BufferedSegment currentSegment;
 
 	/** The position after the segments that were extracted or skipped. */
 	private Position position;
@@ -131,14 +143,12 @@ final class ReceiveStream {
 		if (from == this.sender || this.sender.status != MemberStatus.ALIVE) {
 			this.oldestAvailable = laterOf(this.oldestAvailable, range.firstAvailable());
 		}
-		boolean gap = segment != null && segment.number() > this.position.segment() + this.bufferedSegments.size()
-				&& this.position.segment() >= 0;
 		if (segment != null && content != null) {
 			long created = now - Math.min(segment.ageMillis(), Integer.MAX_VALUE) * 1_000_000;
 			bufferSegment(segment.number(), new BufferedSegment(segment.payload(), content, created));
 			acknowledgeNoLaterThan(now + TopicPacket.ACK_DELAY_NANOS);
 		}
-		if (data.ackRequested() || gap) {
+		if (data.ackRequested()) {
 			acknowledgeNoLaterThan(now);
 		}
 		deliverAndAcknowledge();
@@ -156,15 +166,49 @@ final class ReceiveStream {
 
 	private void bufferSegment(long number, BufferedSegment segment) {
 		long first = Math.max(this.position.segment(), this.oldestAvailable.segment());
-		boolean inWindow = number >= this.position.segment() && number < first + SendWindow.MAX_SIZE;
+		if (number < this.position.segment() || number >= first + MAX_SEGMENTS_AHEAD
+				|| this.bufferedSegments.size() >= 2 * MAX_SEGMENTS_AHEAD
+				|| this.bufferedSegments.containsKey(number)) {
+			return;
+		}
 		// The next segment in order may exceed the budget. Otherwise, other streams could
 		// block this one by filling the budget with out-of-order segments.
 		long excess = this.memory.used() + segment.estimatedBytes() - this.memory.limit();
-		boolean fits = excess <= 0
-				|| (number == first && (excess <= this.memory.limit() || isFirstStreamOfKnownTopic()));
-		if (inWindow && fits && this.bufferedSegments.size() < 2 * SendWindow.MAX_SIZE
-				&& this.bufferedSegments.putIfAbsent(number, segment) == null) {
+		if (excess <= 0 || (number == first && (excess <= this.memory.limit() || tryOverdraw(segment)))) {
+			this.bufferedSegments.put(number, segment);
 			this.memory.adjustUsed(segment.estimatedBytes());
+		}
+	}
+
+	/**
+	 * Admits a segment although the budget is exhausted, so that a blocked listener does
+	 * not stop other topics. Thousands of senders may have one, so large segments share a
+	 * limit for each topic. Those that continue a large message are exempt, because the
+	 * others may be waiting for its memory.
+	 */
+	private boolean tryOverdraw(BufferedSegment segment) {
+		LocalTopic topic = this.firstStreamOfTopic ? this.topicLookup.apply(this.id.topic()) : null;
+		int size = segment.payload().length;
+		if (topic == null || (size > this.peers.network.maxMessageBytes() && size > this.reassembler.reservedBytes()
+				&& topic.overdraftBytes > this.memory.limit())) {
+			return false;
+		}
+		topic.overdraftBytes += segment.estimatedBytes();
+		this.overdrawnSegments.add(segment);
+		return true;
+	}
+
+	private void release(BufferedSegment segment) {
+		this.memory.adjustUsed(-segment.estimatedBytes());
+		if (this.overdrawnSegments.remove(segment)) {
+			Objects.requireNonNull(this.topicLookup.apply(this.id.topic())).overdraftBytes -= segment.estimatedBytes();
+		}
+	}
+
+	private void releaseCurrentSegmentIfDelivered() {
+		if (this.currentSegment != null && this.undeliveredMessages.isEmpty()) {
+			release(this.currentSegment);
+			this.currentSegment = null;
 		}
 	}
 
@@ -200,6 +244,7 @@ final class ReceiveStream {
 	private boolean tryDeliverInOrder() {
 		LocalTopic topic = this.topicLookup.apply(this.id.topic());
 		while (true) {
+			releaseCurrentSegmentIfDelivered();
 			Topic.Listener listener = (topic != null) ? topic.listener : null;
 			BufferedSegment next = this.bufferedSegments.get(this.position.segment());
 			if (!this.undeliveredMessages.isEmpty()) {
@@ -228,7 +273,7 @@ final class ReceiveStream {
 
 	private void extractMessages(BufferedSegment segment) {
 		this.bufferedSegments.remove(this.position.segment());
-		this.memory.adjustUsed(-segment.estimatedBytes());
+		this.currentSegment = segment;
 		int begun = segment.content().startedMessageCount();
 		this.relay.retainSegment(this.position, segment.payload(), segment.createdAtNanos(), begun);
 		this.position = new Position(this.position.segment() + 1, this.position.messagesBefore() + begun);
@@ -261,6 +306,7 @@ final class ReceiveStream {
 	void close() {
 		long count = this.undeliveredMessages.size();
 		this.undeliveredMessages.clear();
+		releaseCurrentSegmentIfDelivered();
 		this.oldestAvailable = laterOf(this.oldestAvailable, this.knownEnd);
 		discardSegmentsBefore(Long.MAX_VALUE);
 		reportLoss(count);
@@ -271,7 +317,9 @@ final class ReceiveStream {
 	private void discardSegmentsBefore(long number) {
 		this.bufferedSegments.entrySet().removeIf((entry) -> {
 			boolean old = entry.getKey() < number;
-			this.memory.adjustUsed(old ? -entry.getValue().estimatedBytes() : 0);
+			if (old) {
+				release(entry.getValue());
+			}
 			return old;
 		});
 	}

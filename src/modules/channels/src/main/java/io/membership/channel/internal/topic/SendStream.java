@@ -142,7 +142,7 @@ final class SendStream {
 		long now = this.peers.now();
 		long end = this.buffer.end().segment();
 		if (this.highestWindowLimit <= end && this.activeWindows.stream().allMatch((window) -> window.isStalled(now))) {
-			this.highestWindowLimit = end + SendWindow.MIN_SIZE;
+			this.highestWindowLimit = end + SendWindow.SIZE;
 		}
 		return this.highestWindowLimit;
 	}
@@ -228,6 +228,7 @@ final class SendStream {
 	}
 
 	private void deactivateWindow(SendWindow window) {
+		window.suspend();
 		this.activeWindows.remove(window);
 		this.readyWindows.remove(window);
 		if (window == this.slowestWindow) {

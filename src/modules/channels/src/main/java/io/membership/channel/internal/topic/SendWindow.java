@@ -1,5 +1,6 @@
 package io.membership.channel.internal.topic;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,26 +11,33 @@ import io.membership.channel.internal.topic.TopicPacket.Position;
 import io.membership.channel.internal.topic.TopicPacket.Range;
 import io.membership.channel.internal.topic.TopicPacket.Segment;
 import io.membership.channel.internal.topic.TopicPacket.Status;
+import io.membership.gossip.internal.send.Links;
 import io.membership.internal.SafeText;
+import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends one stream to one receiver: a sliding window with selective acknowledgments. A
- * segment is retransmitted when a later one has overtaken it, and a probe detects the
- * loss of the tail (RACK-TLP, RFC 8985). After an unanswered probe, the next ones also go
- * through a third member, as SWIM's pings do.
+ * Sends one stream to one receiver, through a sliding window of fixed size. A segment
+ * travels in a datagram if it fits, and otherwise on the link. When the receiver makes no
+ * progress, a probe asks for its status, and the missing segments are retransmitted on
+ * the link, which leaves loss recovery and congestion control to TCP. After an unanswered
+ * probe, the next ones also go through a third member, as SWIM's pings do.
  * <p>
- * Only a status that echoes a newer timestamp than any before it reveals losses, so a
- * replayed status causes no retransmission. Confined to the event loop.
+ * Only the first status that echoes a probe causes retransmissions, so a replayed status
+ * causes none. Confined to the event loop.
  */
 final class SendWindow {
 
-	/** Maximum number of unacknowledged segments; a status has one bit for each. */
-	static final int MAX_SIZE = Long.SIZE;
+	/** Maximum number of unacknowledged segments. */
+	static final int SIZE = 32;
 
-	static final int MIN_SIZE = 8;
+	/**
+	 * A status is requested several times per window, so that losing one does not block
+	 * the window until the next probe.
+	 */
+	private static final int SEGMENTS_PER_ACK = SIZE / 4;
 
 	/** Time without progress after which a receiver no longer holds back the sender. */
 	private static final long SILENT_RECEIVER_STALL_NANOS = Duration.ofSeconds(2).toNanos();
@@ -67,31 +75,38 @@ final class SendWindow {
 	private final long startMessage;
 
 	/** The first segment that the receiver can get. */
-	private final Position startPosition;
+	private Position startPosition;
 
 	private long firstUnacknowledged;
 
 	/** The first segment that has never been sent. */
 	private long nextToSend;
 
-	private long selectiveAckBits;
-
 	private long acknowledgedMessages;
 
 	private long latestEchoedTimestamp;
 
-	/** The timestamp of the latest transmission of each unacknowledged segment. */
-	private final Map<Long, Long> timestampsBySegment = new HashMap<>(2);
-
 	private long latestSentTimestamp;
 
-	private int size = MIN_SIZE;
-
 	/**
-	 * Losses of segments that were sent before this timestamp do not shrink the window
-	 * again.
+	 * The segments before this one were sent before the oldest unanswered probe; 0 if
+	 * there is no such probe.
 	 */
-	private long recoveryStartTimestamp;
+	private long probedUntil;
+
+	/** The last timestamp before that probe. */
+	private long timestampBeforeProbe;
+
+	/** The segments that wait for a link or are in transit on it. */
+	private final Map<Long, SegmentTransfer> transfers = new HashMap<>(2);
+
+	/** Whether the latest transfer has failed, so that the next must take another way. */
+	private boolean avoidLink;
+
+	private boolean linkFailedSinceProgress;
+
+	/** The latest segment that was retransmitted in a datagram. */
+	private long retriedInDatagram = -1;
 
 	private int probesWithoutProgress;
 
@@ -119,7 +134,7 @@ final class SendWindow {
 
 	/** Returns the first segment that does not fit into the window. */
 	long segmentLimit() {
-		return this.firstUnacknowledged + this.size;
+		return this.firstUnacknowledged + SIZE;
 	}
 
 	boolean isStalled(long now) {
@@ -132,20 +147,22 @@ final class SendWindow {
 	void resetTimeouts(long now) {
 		this.probesWithoutProgress = 0;
 		this.stuckWarningLogged = false;
+		this.linkFailedSinceProgress = false;
 		this.lastProgressAtNanos = now;
 		this.nextProbeAtNanos = now + this.peer.probeTimeoutNanos();
 	}
 
 	void receive(Status status, long now) {
-		if (status.echoedTimestamp() > this.latestEchoedTimestamp
-				&& status.echoedTimestamp() <= this.latestSentTimestamp) {
+		boolean fresh = status.echoedTimestamp() > this.latestEchoedTimestamp
+				&& status.echoedTimestamp() <= this.latestSentTimestamp;
+		if (fresh) {
 			this.latestEchoedTimestamp = status.echoedTimestamp();
-			this.peer.recordRtt(Math.max(0, now - this.peers.toNanoTime(this.latestEchoedTimestamp)));
+			this.peer.responseTimeNanos = now - this.peers.toNanoTime(this.latestEchoedTimestamp);
 			if (this.peer.recordForwarder(status.route().via(), this.unansweredProbes > 0, now)) {
 				// Test the direct path. Under steady traffic, acknowledgments keep
 				// renewing the forwarder and no probe is sent, so the stream would
 				// otherwise stay on the detour indefinitely, at half the throughput.
-				send(null, true, 0);
+				this.peers.send(packet(null, true, 0));
 			}
 			this.unansweredProbes = 0;
 		}
@@ -155,14 +172,15 @@ final class SendWindow {
 		if (position > this.firstUnacknowledged || status.deliveredMessages() > this.acknowledgedMessages) {
 			resetTimeouts(now);
 			this.acknowledgedMessages = Math.max(this.acknowledgedMessages, status.deliveredMessages());
-		}
-		if (position > this.firstUnacknowledged
-				|| (position == this.firstUnacknowledged && status.echoedTimestamp() >= this.latestEchoedTimestamp)) {
-			this.size = (int) Math.min(MAX_SIZE, this.size + (position - this.firstUnacknowledged + 3) / 4);
-			this.firstUnacknowledged = position;
+			this.firstUnacknowledged = Math.max(this.firstUnacknowledged, position);
 			this.nextToSend = Math.max(this.nextToSend, position);
-			this.selectiveAckBits = status.selectiveAckBits();
-			this.timestampsBySegment.keySet().removeIf((segment) -> segment < position);
+			this.transfers.keySet().removeIf((segment) -> segment < position);
+		}
+		if (fresh && status.echoedTimestamp() > this.timestampBeforeProbe) {
+			if (status.nextSegment() == this.firstUnacknowledged && isAvailable(this.firstUnacknowledged)) {
+				retransmitMissing(status.selectiveAckBits(), now);
+			}
+			this.probedUntil = 0;
 		}
 		if (status.heartbeatRequested()) {
 			sendHeartbeat(status.route().via());
@@ -178,16 +196,13 @@ final class SendWindow {
 		// If the receiver still needs segments that were evicted, send only probes. They
 		// announce the oldest available segment, and sending resumes once the receiver
 		// has acknowledged the gap.
-		if (this.firstUnacknowledged >= this.stream.buffer.first().segment()) {
-			packets += retransmitLostSegments(now);
+		if (isAvailable(this.firstUnacknowledged)) {
 			long until = Math.min(segmentLimit(), this.stream.buffer.end().segment());
-			// Request several acknowledgments per window, so that losing one does not
-			// block the window until the next probe.
-			int interval = Math.max(MIN_SIZE / 2, Integer.highestOneBit(this.size) / 4);
 			for (; this.nextToSend < until; this.nextToSend++) {
-				boolean ackRequested = (this.nextToSend + 1) % interval == 0
-						&& this.nextToSend - this.firstUnacknowledged >= interval - 1;
-				send(this.nextToSend, ackRequested || this.stream.hasWaiters(), this.peer.currentForwarder(now));
+				boolean ackDue = (this.nextToSend + 1) % SEGMENTS_PER_ACK == 0
+						&& this.nextToSend - this.firstUnacknowledged >= SEGMENTS_PER_ACK - 1;
+				sendSegment(this.nextToSend, !fitsDatagram(this.nextToSend), ackDue || this.stream.hasWaiters(),
+						this.peer.currentForwarder(now));
 				this.peers.metrics.add(TopicMetrics.Counter.SEGMENTS, 1);
 				packets++;
 			}
@@ -200,27 +215,41 @@ final class SendWindow {
 		return packets;
 	}
 
-	private int retransmitLostSegments(long now) {
-		int packets = 0;
-		for (long segment = this.firstUnacknowledged; segment < this.nextToSend; segment++) {
-			long stamp = this.timestampsBySegment.getOrDefault(segment, 0L);
-			if (stamp >= this.latestEchoedTimestamp || isReceived(segment)) {
-				continue;
-			}
-			long lostAt = this.peers.toNanoTime(stamp) + this.peer.lossDetectionDelayNanos();
-			if (now - lostAt < 0) {
-				this.stream.alarm.fireNoLaterThan(lostAt);
-				continue;
-			}
-			if (stamp > this.recoveryStartTimestamp) {
-				this.size = Math.max(MIN_SIZE, this.size / 2);
-				this.recoveryStartTimestamp = this.latestSentTimestamp;
-			}
-			retransmit(segment, this.peer.currentForwarder(now));
-			this.nextProbeAtNanos = now + this.peer.probeTimeoutNanos();
-			packets++;
+	private void retransmitMissing(long receivedBits, long now) {
+		// A receiver that holds the first segment waits for its listener, and has dropped
+		// later ones for lack of memory. It would drop them again.
+		if ((receivedBits & 1) != 0 || this.probedUntil <= this.firstUnacknowledged) {
+			return;
 		}
-		return packets;
+		if (!this.peer.hasLinks && isStalled(now) && !fitsDatagram(this.firstUnacknowledged)) {
+			// The segment was cut before this receiver was known, and the network drops
+			// IP fragments. Let the receiver report the loss and move on.
+			this.startPosition = this.stream.buffer.positionOf(this.firstUnacknowledged + 1);
+			return;
+		}
+		long forwarder = this.peer.currentForwarder(now);
+		long via = this.avoidLink ? this.peers.randomForwarder(this.peer) : forwarder;
+		this.avoidLink = false;
+		int count = (this.probesWithoutProgress > PROBES_BEFORE_STALL) ? 1 : SIZE;
+		for (int i = 0; i < count && this.firstUnacknowledged + i < this.probedUntil; i++) {
+			long number = this.firstUnacknowledged + i;
+			SegmentTransfer transfer = this.transfers.get(number);
+			boolean inTransit = transfer != null && transfer.forwarderWhenQueued == forwarder;
+			if (i == 0 && fitsDatagram(number) && (inTransit || this.retriedInDatagram != number)) {
+				// A single loss is not worth a connection, nor the second that a lost SYN
+				// costs.
+				this.retriedInDatagram = number;
+				retransmit(number, false, forwarder);
+			}
+			else if ((receivedBits >>> i & 1) == 0 && !inTransit) {
+				retransmit(number, true, via);
+			}
+		}
+	}
+
+	private void retransmit(long number, boolean preferLink, long via) {
+		this.peers.metrics.add(TopicMetrics.Counter.RETRANSMITS, 1);
+		sendSegment(number, preferLink, true, via);
 	}
 
 	private void warnIfStuck(long now) {
@@ -228,11 +257,21 @@ final class SendWindow {
 				&& now - this.lastProgressAtNanos >= NO_PROGRESS_WARNING_NANOS
 				&& !this.peers.network.isLocalMemberUnreachable()) {
 			this.stuckWarningLogged = true;
-			logger.warn(
-					"Member {} is alive, but has accepted no message on topic {} for {} s. Either its listener is blocked, or the network drops UDP packets to it. If only large packets are dropped, lower membership.gossip.udp-buffer-size",
+			logger.warn("Member {} is alive, but has accepted no message on topic {} for {} s. {}",
 					SafeText.of(this.peer.name), SafeText.of(this.stream.id.topic()),
-					Duration.ofNanos(NO_PROGRESS_WARNING_NANOS).toSeconds());
+					Duration.ofNanos(NO_PROGRESS_WARNING_NANOS).toSeconds(), describeObstacle());
 		}
+	}
+
+	private String describeObstacle() {
+		if (this.unansweredProbes >= PROBES_BEFORE_STALL) {
+			return "It does not respond over UDP. Allow UDP to membership.bind-port in both directions";
+		}
+		if (this.linkFailedSinceProgress || !this.transfers.isEmpty()) {
+			return "It responds, but cannot be reached over TCP. Allow TCP to membership.bind-port in both directions";
+		}
+		return "Its listener is blocked" + (this.peer.hasLinks ? ""
+				: ", or the network drops large UDP packets. In that case, lower membership.gossip.udp-buffer-size");
 	}
 
 	private void sendProbe(long now) {
@@ -242,14 +281,18 @@ final class SendWindow {
 		if (!this.peer.knowsLocalRun) {
 			this.peers.network.sendAliveTo(this.peer.name);
 		}
+		if (this.probedUntil == 0) {
+			this.probedUntil = this.nextToSend;
+			this.timestampBeforeProbe = this.latestSentTimestamp;
+		}
 		long via = (this.unansweredProbes > 0 || this.peer.currentForwarder(now) != 0)
 				? this.peers.randomForwarder(this.peer) : 0;
 		if (via != 0) {
-			probeVia(via);
+			this.peers.send(packet(null, true, via));
 		}
 		// Send the direct probe last. It then has the later timestamp, so the direct path
 		// wins if both paths work.
-		probeVia(0);
+		this.peers.send(packet(null, true, 0));
 		long timeout = this.peer.probeTimeoutNanos() << Math.min(this.probesWithoutProgress / 2, 10);
 		this.nextProbeAtNanos = now
 				+ Math.min(timeout, Math.max(MAX_PROBE_TIMEOUT_NANOS, this.peer.probeTimeoutNanos()));
@@ -257,45 +300,95 @@ final class SendWindow {
 		this.unansweredProbes++;
 	}
 
-	private void probeVia(long via) {
-		boolean available = this.firstUnacknowledged >= this.stream.buffer.first().segment();
-		if (available && !isReceived(this.firstUnacknowledged)) {
-			retransmit(this.firstUnacknowledged, via);
+	private boolean isAvailable(long number) {
+		return number >= Math.max(this.stream.buffer.first().segment(), this.startPosition.segment());
+	}
+
+	private boolean fitsDatagram(long number) {
+		return this.stream.buffer.get(number).payload().length <= this.peers.datagramRoom(this.stream.id.topic());
+	}
+
+	private void sendSegment(long number, boolean preferLink, boolean ackRequested, long via) {
+		Peer next = this.peers.nextHop(this.peers.routeTo(this.peer, via));
+		if (preferLink && next != null && next.hasLinks) {
+			SegmentTransfer transfer = new SegmentTransfer(number, via);
+			this.transfers.put(number, transfer);
+			this.peers.network.sendOnLink(next.name, next.address, transfer);
 		}
 		else {
-			send(null, true, via);
+			this.peers.send(packet(segment(number), ackRequested, via));
 		}
-	}
-
-	private boolean isReceived(long segment) {
-		return (this.selectiveAckBits >>> (segment - this.firstUnacknowledged) & 1) != 0;
-	}
-
-	private void retransmit(long segment, long via) {
-		this.peers.metrics.add(TopicMetrics.Counter.RETRANSMITS, 1);
-		send(segment, true, via);
-	}
-
-	private void send(long number, boolean ackRequested, long via) {
-		SegmentBuffer.Entry entry = this.stream.buffer.get(number);
-		long ageMillis = Math.max(0, this.peers.now() - entry.createdAtNanos()) / 1_000_000;
-		send(new Segment(number, ageMillis, entry.payload()), ackRequested, via);
-		this.timestampsBySegment.put(number, this.latestSentTimestamp);
 	}
 
 	/** Sends the state of the stream, which needs no acknowledgment. */
 	void sendHeartbeat(long via) {
-		send(null, false, via);
+		this.peers.send(packet(null, false, via));
 	}
 
-	private void send(@Nullable Segment segment, boolean ackRequested, long via) {
+	/** Withdraws the segments that wait for a link. */
+	void suspend() {
+		this.transfers.clear();
+	}
+
+	private Segment segment(long number) {
+		SegmentBuffer.Entry entry = this.stream.buffer.get(number);
+		long ageMillis = Math.max(0, this.peers.now() - entry.createdAtNanos()) / 1_000_000;
+		return new Segment(number, ageMillis, entry.payload());
+	}
+
+	private Data packet(@Nullable Segment segment, boolean ackRequested, long via) {
 		Position oldest = this.stream.buffer.first();
 		Range range = new Range(this.startMessage,
 				(oldest.segment() > this.startPosition.segment()) ? oldest : this.startPosition,
 				this.stream.firstUnacknowledgedSegment(), this.stream.buffer.end());
 		this.latestSentTimestamp = this.peers.nextTimestampMicros();
-		this.peers.send(new Data(this.peers.routeTo(this.peer, via), this.stream.id, ackRequested,
-				this.latestSentTimestamp, range, segment));
+		return new Data(this.peers.routeTo(this.peer, via), this.stream.id, ackRequested, this.latestSentTimestamp,
+				range, segment);
+	}
+
+	/**
+	 * A segment for a link. It is encoded only when its turn comes, so that the receivers
+	 * share the copy in the buffer while they wait.
+	 */
+	private final class SegmentTransfer implements Links.Transfer {
+
+		/** If the route has changed since, the transfer is presumed stuck. */
+		final long forwarderWhenQueued = SendWindow.this.peer.currentForwarder(SendWindow.this.peers.now());
+
+		private final long number;
+
+		private final long via;
+
+		SegmentTransfer(long number, long via) {
+			this.number = number;
+			this.via = via;
+		}
+
+		@Override
+		public @Nullable Message message() {
+			if (SendWindow.this.transfers.get(this.number) == this && isAvailable(this.number)) {
+				return packet(segment(this.number), true, this.via).encode();
+			}
+			SendWindow.this.transfers.remove(this.number, this);
+			return null;
+		}
+
+		@Override
+		public void acknowledged() {
+			if (SendWindow.this.transfers.remove(this.number, this) && this.number < SendWindow.this.probedUntil) {
+				// The probe may have overtaken the segment, so its answer proves no loss.
+				SendWindow.this.probedUntil = 0;
+			}
+		}
+
+		@Override
+		public void failed(IOException cause) {
+			if (SendWindow.this.transfers.remove(this.number, this)) {
+				SendWindow.this.linkFailedSinceProgress = true;
+				SendWindow.this.avoidLink = this.via == 0;
+			}
+		}
+
 	}
 
 }

@@ -66,15 +66,9 @@ public interface Topic {
 
 		/**
 		 * Messages whose loss cannot be repaired, and is therefore logged and counted.
-		 * They go only to the members that the sender knows, and are retained for some
-		 * minutes for a member that is cut off.
-		 */
-		MESSAGES,
-
-		/**
-		 * Like {@link #MESSAGES}, but a member that started before the sender is a
-		 * receiver from the first message on, even if the sender learns of it later, for
-		 * example after a partition. What is no longer available is reported as lost.
+		 * They are retained for some minutes for a member that is cut off. A member that
+		 * started before the sender is a receiver from the first message on, even if the
+		 * sender learns of it later. What is no longer available is reported as lost.
 		 */
 		EVENTS,
 

@@ -14,7 +14,7 @@ public final class TopicMetrics {
 		/** Segments that this member has sent, without retransmissions. */
 		SEGMENTS,
 
-		/** Packets that this member has retransmitted. */
+		/** Segments that this member has retransmitted. */
 		RETRANSMITS,
 
 		/** Messages that were refused because the send queue was full. */

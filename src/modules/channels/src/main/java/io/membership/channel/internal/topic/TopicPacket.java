@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A packet of a topic. {@code protocol.md} lists the bytes.
  * <p>
  * A stream holds the messages that one run of a member sends on one topic. It is cut into
- * segments that each fit into a packet. Segments and messages are numbered from 0.
+ * segments, each of which travels in one datagram or one frame of a link. Segments and
+ * messages are numbered from 0.
  */
 sealed interface TopicPacket {
 
@@ -23,6 +24,9 @@ sealed interface TopicPacket {
 
 	/** Maximum size of a data packet without its topic name and payload, in bytes. */
 	int MAX_HEADER_BYTES = 128;
+
+	/** Maximum payload of a segment. With its headers, it is still a valid datagram. */
+	int MAX_SEGMENT_BYTES = 60_000;
 
 	/** Upper bound of all counts and times, which prevents overflow. */
 	long MAX_NUMBER = 1L << 53;

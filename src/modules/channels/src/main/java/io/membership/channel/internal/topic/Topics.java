@@ -21,9 +21,9 @@ import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reliable, ordered, flow-controlled broadcast over unicast packets, between the members
- * that have channels. Follows the member table, and dispatches packets to the streams of
- * the {@linkplain Topic topics}. Confined to the event loop.
+ * Reliable, ordered, flow-controlled broadcast over datagrams and links, between the
+ * members that have channels. Follows the member table, and dispatches packets to the
+ * streams of the {@linkplain Topic topics}. Confined to the event loop.
  *
  * @see LocalTopic
  * @see ReceiveStream
@@ -41,6 +41,8 @@ public final class Topics {
 
 	private final Peers peers;
 
+	private final Forwarder forwarder;
+
 	private final Map<String, LocalTopic> topics = new LinkedHashMap<>();
 
 	/** The incoming streams of each run, least recently used first. */
@@ -50,6 +52,7 @@ public final class Topics {
 			TopicMetrics metrics) {
 		this.localRunId = localRunId;
 		this.peers = new Peers(Peer.idOf(name, localRunId), runtime, network, memory, metrics);
+		this.forwarder = new Forwarder(this.peers);
 	}
 
 	/**
@@ -123,6 +126,7 @@ public final class Topics {
 		if (status.isPresent() || (known != null && known.runId == state.run())) {
 			Peer peer = this.peers.add(state.name(), state.run(), address);
 			peer.address = address;
+			peer.hasLinks |= (state.extensions() & Message.Alive.CAPABILITY_LINKS) != 0;
 			peer.startedBeforeLocalMember = state.run() < this.localRunId;
 			changePeerStatus(peer, status);
 		}
@@ -177,7 +181,7 @@ public final class Topics {
 			}
 		}
 		else if (from != null && route.via() == this.peers.localId) {
-			this.peers.send(message);
+			this.forwarder.forward(message, packet);
 		}
 	}
 

@@ -18,6 +18,7 @@ import io.membership.channel.internal.topic.TopicPacket.Route;
 import io.membership.channel.internal.topic.TopicPacket.Segment;
 import io.membership.channel.internal.topic.TopicPacket.Status;
 import io.membership.channel.internal.topic.TopicPacket.StreamId;
+import io.membership.gossip.internal.send.Links;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.MemoryBudget;
@@ -255,13 +256,13 @@ class TopicFuzzTests {
 			this.id = Peer.idOf(this.name, 1);
 			this.address = InetSocketAddress.createUnresolved(this.name, index);
 			this.broadcast = new Topics(this.name, 1, world.runtime, this, this.memory, new TopicMetrics());
-			this.topic = this.broadcast.open(TOPIC, Topic.Kind.MESSAGES, this);
+			this.topic = this.broadcast.open(TOPIC, Topic.Kind.EVENTS, this);
 		}
 
 		void sees(Node other, MemberStatus status) {
 			if (other != this) {
 				Message.NodeState state = new Message.NodeState(other.name, null, 0, null, 1, 0, null,
-						Message.Alive.CAPABILITY_CHANNELS, 1, false);
+						Message.Alive.CAPABILITY_CHANNELS | Message.Alive.CAPABILITY_LINKS, 1, false);
 				this.world.runtime.execute(() -> this.broadcast.updatePeer(state, other.address, status));
 			}
 		}
@@ -295,6 +296,16 @@ class TopicFuzzTests {
 			assertThat(this.world.packets).hasSizeLessThan(50_000);
 			this.world.packets.add(message);
 			this.world.runtime.schedule(1_000_000, () -> this.world.nodes.get(to.getPort()).receive(message));
+		}
+
+		@Override
+		public void sendOnLink(String member, InetSocketAddress to, Links.Transfer transfer) {
+			this.world.runtime.execute(() -> {
+				if (transfer.message() instanceof Message.Extension message) {
+					send(to, message);
+					this.world.runtime.schedule(2_000_000, transfer::acknowledged);
+				}
+			});
 		}
 
 		@Override

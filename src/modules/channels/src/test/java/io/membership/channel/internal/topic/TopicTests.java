@@ -76,10 +76,10 @@ class TopicTests {
 	@Test
 	void messagesThatAreSlightlyLargerThanASegmentShareSegments() {
 		start(2, 1, 0);
-		get(0).send(1000, 1100);
+		get(0).send(200, TopicPacket.MAX_SEGMENT_BYTES + 10);
 		awaitFlush(Duration.ofSeconds(5));
 		assertEverythingArrived();
-		assertThat(get(0).count(Counter.SEGMENTS)).isBetween(1000L, 1100L);
+		assertThat(get(0).count(Counter.SEGMENTS)).isBetween(200L, 220L);
 	}
 
 	@ParameterizedTest
@@ -171,16 +171,18 @@ class TopicTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 3, 10, 30 })
-	void theReceiversCompleteTheLastMessagesOfASenderThatGoesSilent(int members) {
+	@CsvSource({ "3, 300", "10, 300", "30, 300", "3, 2000", "10, 2000", "30, 2000" })
+	void theReceiversCompleteTheLastMessagesOfASenderThatGoesSilent(int members, int size) {
 		for (long seed = 1; seed <= 5; seed++) {
 			start(members, seed, 0);
 			Endpoint sender = get(0);
 			for (int i = 1; i < members; i += 2) {
 				this.cluster.simulation().network().cut(sender.member.address(), get(i).member.address());
 			}
-			sender.send(3, 2000);
-			this.cluster.advance(Duration.ofMillis(1));
+			sender.send(3, size);
+			for (int step = 0; step < 100 && get(2).from(0).isEmpty(); step++) {
+				this.cluster.advance(Duration.ofNanos(100_000));
+			}
 			this.cluster.partition(sender.member);
 			this.cluster.advance(Duration.ofMillis(1500));
 			assertEverythingArrived();
@@ -292,8 +294,10 @@ class TopicTests {
 		return ((DefaultMember) get(0).member.memberlist().gossipMember(get(1).member.name()).orElseThrow()).state();
 	}
 
-	@Test
-	void membersBehindNatRepairTheirLosses() {
+	/** A burst goes on links, where each lost SYN costs a second or more. */
+	@ParameterizedTest
+	@CsvSource({ "1, 2", "40, 30" })
+	void membersBehindNatRepairTheirLosses(int burst, int seconds) {
 		start(6, 1, 0);
 		for (int i = 0; i < 6; i++) {
 			this.cluster.simulation()
@@ -302,8 +306,11 @@ class TopicTests {
 				.translate(get(i).member.address(), new InetSocketAddress("192.0.2." + (i + 1), 40_000));
 		}
 		this.cluster.loss(0.1);
-		this.endpoints.forEach((sender) -> sender.send(40, 700));
-		awaitFlush(Duration.ofSeconds(2));
+		for (int sent = 0; sent < 40; sent += burst) {
+			this.endpoints.forEach((sender) -> sender.send(burst, 700));
+			this.cluster.advance(Duration.ofMillis(10));
+		}
+		awaitFlush(Duration.ofSeconds(seconds));
 		assertEverythingArrived();
 	}
 
@@ -313,6 +320,10 @@ class TopicTests {
 		Map<byte[], InetSocketAddress> recorded = new LinkedHashMap<>();
 		this.cluster.simulation().network().observe((from, to, packet, outcome) -> recorded.put(packet, to));
 		this.cluster.loss(0.2);
+		for (int i = 0; i < 40; i++) {
+			get(0).send(1, 1000);
+			this.cluster.advance(Duration.ofMillis(1));
+		}
 		get(0).send(2, 20_000);
 		awaitFlush(Duration.ofSeconds(5));
 		this.cluster.loss(0);
@@ -355,12 +366,63 @@ class TopicTests {
 		start(3, 1, 0);
 		List<Integer> sizes = new ArrayList<>();
 		this.cluster.simulation().network().observe((from, to, packet, outcome) -> sizes.add(packet.length));
+		for (int size = 990; size < 1300; size += 5) {
+			get(0).send(1, size);
+			this.cluster.advance(Duration.ofMillis(10));
+		}
 		get(0).send(1, 3000);
 		get(0).send(100, 40);
 		awaitFlush(Duration.ofSeconds(1));
 		assertEverythingArrived();
 		int ipAndUdpHeaders = 48;
 		assertThat(Collections.max(sizes)).isBetween(1000, 1280 - ipAndUdpHeaders);
+	}
+
+	@Test
+	void aDistantReceiverCostsOnePacketAndOneStatusPerMessage() {
+		start(2, 1, 0);
+		this.cluster.simulation()
+			.network()
+			.conditions(LinkConditions.GOOD.withLatency(Duration.ofMillis(125), Duration.ofMillis(130)));
+		get(0).send(1, 10);
+		this.cluster.advance(Duration.ofSeconds(1));
+		long before = this.cluster.simulation().network().traffic().packetsSent();
+		for (int i = 0; i < 20; i++) {
+			get(0).send(1, 10);
+			this.cluster.advance(Duration.ofMillis(300));
+		}
+		int probesAndHeartbeats = 6 * 4 + 20;
+		assertThat(this.cluster.simulation().network().traffic().packetsSent() - before)
+			.isLessThanOrEqualTo(2 * 20 + probesAndHeartbeats + 4);
+		assertThat(get(0).count(Counter.RETRANSMITS)).isZero();
+		assertEverythingArrived();
+	}
+
+	@Test
+	void aNetworkThatDropsLargeDatagramsDoesNotBlockTheSender() {
+		start(3, 1, 0);
+		this.cluster.simulation().network().conditions(LinkConditions.GOOD.withMaxDatagramBytes(1050));
+		for (int size : new int[] { 10, 1030, 10, 5000, 10 }) {
+			get(0).send(1, size);
+			this.cluster.advance(Duration.ofMillis(1));
+		}
+		awaitFlush(Duration.ofSeconds(1));
+		assertEverythingArrived();
+		assertThat(get(0).count(Counter.RETRANSMITS)).isPositive();
+	}
+
+	@Test
+	void theWarningNamesTcpIfOnlyLinksAreBlocked() {
+		start(2, 1, 0);
+		this.cluster.simulation().network().conditions(LinkConditions.GOOD.withStreamsBlocked());
+		try (RecordedLog log = new RecordedLog(SendWindow.class.getName())) {
+			get(0).send(1, 3000);
+			this.cluster.advance(Duration.ofMinutes(1));
+			assertThat(log.messagesAt(Level.WARN)).singleElement().asString().contains("TCP").doesNotContain("UDP");
+		}
+		this.cluster.simulation().network().conditions(LinkConditions.GOOD);
+		awaitFlush(Duration.ofSeconds(15));
+		assertEverythingArrived();
 	}
 
 	@Test
@@ -374,7 +436,7 @@ class TopicTests {
 			this.cluster.advance(Duration.ofMinutes(2));
 			assertThat(log.messagesAt(Level.WARN)).singleElement()
 				.asString()
-				.contains("member-2 is alive", "topic test", "udp-buffer-size");
+				.contains("member-2 is alive", "topic test", "Allow UDP");
 		}
 	}
 
@@ -439,7 +501,7 @@ class TopicTests {
 				.runtime()
 				.execute(() -> this.topic = InternalChannels.of(Channels.of(member.memberlist()))
 					.topics()
-					.open("test", Topic.Kind.MESSAGES, this));
+					.open("test", Topic.Kind.EVENTS, this));
 		}
 
 		void send(int count, int size) {

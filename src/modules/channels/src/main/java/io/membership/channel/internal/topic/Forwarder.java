@@ -1,0 +1,65 @@
+package io.membership.channel.internal.topic;
+
+import java.io.IOException;
+
+import io.membership.channel.internal.topic.TopicPacket.Data;
+import io.membership.gossip.internal.send.Links;
+import io.membership.internal.wire.Message;
+
+/**
+ * Forwards packets between two members that cannot reach each other. It drops what
+ * exceeds its memory, because the sender retransmits. Confined to the event loop.
+ */
+final class Forwarder {
+
+	private final Peers peers;
+
+	private long queuedBytes;
+
+	Forwarder(Peers peers) {
+		this.peers = peers;
+	}
+
+	void forward(TopicPacket packet, Message.Extension encoded) {
+		Peer next = this.peers.nextHop(packet.route());
+		if (next == null) {
+			return;
+		}
+		// A segment that has come on a link requests a status, and continues on a link.
+		boolean onLink = packet instanceof Data data && data.segment() != null
+				&& (data.ackRequested() || encoded.body().length > this.peers.network.maxMessageBytes());
+		if (!onLink || !next.hasLinks) {
+			this.peers.network.send(next.address, encoded);
+		}
+		else if (this.queuedBytes < this.peers.memory.limit() / 10) {
+			this.queuedBytes += SegmentBuffer.ENTRY_OVERHEAD_BYTES + encoded.body().length;
+			this.peers.network.sendOnLink(next.name, next.address, new Forwarded(encoded));
+		}
+	}
+
+	private final class Forwarded implements Links.Transfer {
+
+		private final Message.Extension message;
+
+		Forwarded(Message.Extension message) {
+			this.message = message;
+		}
+
+		@Override
+		public Message message() {
+			return this.message;
+		}
+
+		@Override
+		public void acknowledged() {
+			Forwarder.this.queuedBytes -= SegmentBuffer.ENTRY_OVERHEAD_BYTES + this.message.body().length;
+		}
+
+		@Override
+		public void failed(IOException cause) {
+			acknowledged();
+		}
+
+	}
+
+}
