@@ -3,9 +3,7 @@ package io.membership.internal.runtime;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +26,10 @@ final class MergingQueue<E> {
 
 		private E event;
 
+		private @Nullable Slot<E> previous;
+
+		private @Nullable Slot<E> next;
+
 		private Slot(@Nullable Object key, E event, long bytes) {
 			this.key = key;
 			this.bytes = bytes;
@@ -43,11 +45,15 @@ final class MergingQueue<E> {
 
 	private final MailboxMetrics metrics;
 
-	/** All waiting events, in order. */
-	private final Set<Slot<E>> queue = new LinkedHashSet<>();
-
 	/** The waiting events of each key, oldest first. */
 	private final Map<Object, Deque<Slot<E>>> slotsByKey = new HashMap<>();
+
+	/** The slots form a linked list, because merging removes them from the middle. */
+	private @Nullable Slot<E> head;
+
+	private @Nullable Slot<E> tail;
+
+	private int size;
 
 	private long queuedBytes;
 
@@ -75,37 +81,39 @@ final class MergingQueue<E> {
 
 	/** Removes the oldest event; {@code null} if there is none. */
 	@Nullable E poll() {
-		if (this.queue.isEmpty()) {
+		Slot<E> oldest = this.head;
+		if (oldest == null) {
 			return null;
 		}
-		Slot<E> oldest = this.queue.iterator().next();
 		remove(oldest);
 		return oldest.event;
 	}
 
 	/** Returns whether over half of the capacity is used, in events or in bytes. */
 	boolean isHalfFull() {
-		return this.queue.size() > this.limits.events() / 2 || this.queuedBytes > this.limits.bytes() / 2;
+		return this.size > this.limits.events() / 2 || this.queuedBytes > this.limits.bytes() / 2;
 	}
 
 	boolean isEmpty() {
-		return this.queue.isEmpty();
+		return this.size == 0;
 	}
 
 	/** Returns the number of events; merged ones count once. */
 	int size() {
-		return this.queue.size();
+		return this.size;
 	}
 
 	void clear() {
-		this.metrics.adjustDepth(-this.queue.size());
-		this.queue.clear();
+		this.metrics.adjustDepth(-this.size);
+		this.head = null;
+		this.tail = null;
+		this.size = 0;
 		this.slotsByKey.clear();
 		this.queuedBytes = 0;
 	}
 
 	private boolean hasCapacityFor(E event) {
-		return this.queue.size() < this.limits.events()
+		return this.size < this.limits.events()
 				&& this.queuedBytes + this.overflowPolicy.sizeInBytes(event) <= this.limits.bytes();
 	}
 
@@ -148,7 +156,15 @@ final class MergingQueue<E> {
 
 	private void addSlot(E event, @Nullable Object key) {
 		Slot<E> slot = new Slot<>(key, event, this.overflowPolicy.sizeInBytes(event));
-		this.queue.add(slot);
+		slot.previous = this.tail;
+		if (this.tail != null) {
+			this.tail.next = slot;
+		}
+		else {
+			this.head = slot;
+		}
+		this.tail = slot;
+		this.size++;
 		this.queuedBytes += slot.bytes;
 		this.metrics.adjustDepth(1);
 		if (key != null) {
@@ -157,7 +173,21 @@ final class MergingQueue<E> {
 	}
 
 	private void remove(Slot<E> slot) {
-		this.queue.remove(slot);
+		if (slot.previous != null) {
+			slot.previous.next = slot.next;
+		}
+		else {
+			this.head = slot.next;
+		}
+		if (slot.next != null) {
+			slot.next.previous = slot.previous;
+		}
+		else {
+			this.tail = slot.previous;
+		}
+		// Otherwise, a dead slot in the old generation would keep its successors alive.
+		slot.next = null;
+		this.size--;
 		this.queuedBytes -= slot.bytes;
 		this.metrics.adjustDepth(-1);
 		Deque<Slot<E>> ofKey = (slot.key != null) ? this.slotsByKey.get(slot.key) : null;

@@ -11,9 +11,18 @@ import java.util.Arrays;
 public final class ByteWriter {
 
 	/** Not a {@code ByteArrayOutputStream}, which locks for each byte. */
-	private byte[] buffer = new byte[128];
+	private byte[] buffer;
 
 	private int size;
+
+	public ByteWriter() {
+		this(128);
+	}
+
+	/** Creates a writer that needs no copy if exactly that many bytes are written. */
+	public ByteWriter(int expectedBytes) {
+		this.buffer = new byte[expectedBytes];
+	}
 
 	/**
 	 * Writes one byte.
@@ -52,9 +61,14 @@ public final class ByteWriter {
 	 * @param value the bytes
 	 */
 	public ByteWriter raw(byte[] value) {
-		ensureCapacity(value.length);
-		System.arraycopy(value, 0, this.buffer, this.size, value.length);
-		this.size += value.length;
+		return raw(value, 0, value.length);
+	}
+
+	/** Writes a range of an array without its length. */
+	public ByteWriter raw(byte[] value, int offset, int length) {
+		ensureCapacity(length);
+		System.arraycopy(value, offset, this.buffer, this.size, length);
+		this.size += length;
 		return this;
 	}
 
@@ -70,12 +84,9 @@ public final class ByteWriter {
 		return this.size;
 	}
 
-	/**
-	 * Returns the bytes written.
-	 * @return a copy of the bytes
-	 */
+	/** Returns the bytes written, which later writes do not change. */
 	public byte[] toByteArray() {
-		return Arrays.copyOf(this.buffer, this.size);
+		return (this.size == this.buffer.length) ? this.buffer : Arrays.copyOf(this.buffer, this.size);
 	}
 
 	private void ensureCapacity(int bytes) {

@@ -1,6 +1,5 @@
 package io.membership.internal.wire;
 
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -38,7 +37,7 @@ public final class MessageCodec {
 			case ALIVE -> MessageSchemas.writeAlive(out, (Message.Alive) message);
 			case DEAD -> MessageSchemas.writeDead(out, (Message.Dead) message);
 			case USER -> out.raw(((Message.User) message).payload());
-			case EXTENSION -> out.raw(encodeExtension((Message.Extension) message));
+			case EXTENSION -> writeExtension(out, (Message.Extension) message);
 			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no packet form");
 		}
@@ -83,8 +82,10 @@ public final class MessageCodec {
 			case PING -> MessageSchemas.writePing(out, (Message.Ping) message);
 			case ACK -> MessageSchemas.writeAck(out, (Message.Ack) message);
 			case ERROR -> MessageSchemas.writeErrorReply(out, (Message.ErrorReply) message);
-			case USER -> writeLengthAndPayload(out, ((Message.User) message).payload());
-			case EXTENSION -> writeLengthAndPayload(out, encodeExtension((Message.Extension) message));
+			case USER ->
+				writeLength(out, ((Message.User) message).payload().length).raw(((Message.User) message).payload());
+			case EXTENSION -> writeExtension(writeLength(out, 1 + ((Message.Extension) message).body().length),
+					(Message.Extension) message);
 			case PUSH_PULL -> writePushPull(out, (Message.PushPull) message);
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no stream form");
@@ -121,16 +122,14 @@ public final class MessageCodec {
 				MessageLimits.MAX_USER_BYTES);
 	}
 
-	private static void writeLengthAndPayload(MsgpackWriter out, byte[] payload) {
+	private static MsgpackWriter writeLength(MsgpackWriter out, int length) {
 		out.struct()
-			.i64("UserMsgLen",
-					MessageLimits.checkOutbound("User message", payload.length, MessageLimits.MAX_USER_BYTES));
-		out.raw(payload);
+			.i64("UserMsgLen", MessageLimits.checkOutbound("User message", length, MessageLimits.MAX_USER_BYTES));
+		return out;
 	}
 
-	private static byte[] encodeExtension(Message.Extension extension) {
-		byte[] body = extension.body();
-		return ByteBuffer.allocate(1 + body.length).put((byte) extension.kind().ordinal()).put(body).array();
+	private static void writeExtension(MsgpackWriter out, Message.Extension extension) {
+		out.raw(new byte[] { (byte) extension.kind().ordinal() }).raw(extension.body());
 	}
 
 	private static Message.Extension readExtension(MsgpackReader in, int length) throws WireException {

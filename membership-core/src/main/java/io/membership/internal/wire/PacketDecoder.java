@@ -20,6 +20,9 @@ final class PacketDecoder {
 	private static final Set<DropReason> MISCONFIGURATIONS = Set.of(WireDrop.LABEL_MISMATCH, WireDrop.NOT_ENCRYPTED,
 			WireDrop.DECRYPTION_FAILED);
 
+	/** The buffer for a message of more than a datagram's size is not reused. */
+	private static final int MAX_RETAINED_BYTES = 64 * 1024;
+
 	private final CodecSettings settings;
 
 	private final Label label;
@@ -87,12 +90,14 @@ final class PacketDecoder {
 			return;
 		}
 		int length = packet.length - off;
-		if (this.plaintextBuffer.length < length) {
-			this.plaintextBuffer = new byte[Math.max(length, 2048)];
+		byte[] plaintext = (length <= this.plaintextBuffer.length) ? this.plaintextBuffer
+				: new byte[Math.max(length, 2048)];
+		if (length <= MAX_RETAINED_BYTES) {
+			this.plaintextBuffer = plaintext;
 		}
 		int plainLength;
 		try {
-			plainLength = this.cipher.decrypt(packet, off, length, this.associatedData, this.plaintextBuffer);
+			plainLength = this.cipher.decrypt(packet, off, length, this.associatedData, plaintext);
 		}
 		catch (WireException ex) {
 			if (this.settings.verifyIncoming()) {
@@ -101,7 +106,7 @@ final class PacketDecoder {
 			decodeChecksumLayer(packet, off, packet.length, sink);
 			return;
 		}
-		decodeChecksumLayer(this.plaintextBuffer, 0, plainLength, sink);
+		decodeChecksumLayer(plaintext, 0, plainLength, sink);
 	}
 
 	/** Checks the CRC, which can only be directly inside the encryption. */

@@ -162,7 +162,7 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 		return sendObservedQuery(request, (traced) -> {
 			PendingQuery call = requireRunningCluster().query(traced, new QueryListener() {
 			});
-			return new PendingAsk(call, call.sent(), call.result().handle((result, failure) -> {
+			return new PendingAsk(call, call.result().handle((result, failure) -> {
 				if (result == null || result.answers().isEmpty()) {
 					throw noAnswerException(request.nodes().get(0), request, result, failure);
 				}
@@ -243,8 +243,9 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 		PendingQuery pending = this.observer.observeQuery(request.name(),
 				(span) -> sender.apply(request.withTraceParent(span)));
 		// Callers often ignore the future, so throw if sending has already failed. A
-		// rejection due to overload is reported only through the future.
-		if (pending.sent()
+		// rejection due to overload is reported only through the future. Check the
+		// result first, because sent() costs a thread hand-off while it is incomplete.
+		if (pending.result().isCompletedExceptionally() && pending.sent()
 			.handle((nothing, failure) -> failure != null && !(failure instanceof RejectedExecutionException))
 			.getNow(false)) {
 			await(pending.sent());
@@ -300,8 +301,12 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 	 * A call to one member. Unlike a plain query, its result fails if there is no answer,
 	 * so that the observation records the error.
 	 */
-	private record PendingAsk(PendingQuery query, CompletableFuture<@Nullable Void> sent,
-			CompletableFuture<QueryResult> result) implements PendingQuery {
+	private record PendingAsk(PendingQuery query, CompletableFuture<QueryResult> result) implements PendingQuery {
+
+		@Override
+		public CompletableFuture<@Nullable Void> sent() {
+			return this.query.sent();
+		}
 
 		@Override
 		public void cancel() {

@@ -102,9 +102,12 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	}
 
 	static int sizeOf(SerfMessage.Query query) {
-		return OVERHEAD_BYTES + query.name().length() + query.sourceNode().length() + query.traceParent().length()
-				+ WireBytes.orEmpty(query.addr()).length + WireBytes.orEmpty(query.payload()).length
-				+ query.filters().stream().mapToInt((filter) -> WireBytes.orEmpty(filter).length).sum();
+		int size = OVERHEAD_BYTES + query.name().length() + query.sourceNode().length() + query.traceParent().length()
+				+ WireBytes.orEmpty(query.addr()).length + WireBytes.orEmpty(query.payload()).length;
+		for (byte[] filter : query.filters()) {
+			size += WireBytes.orEmpty(filter).length;
+		}
+		return size;
 	}
 
 	/** Adds to the listeners that may answer, and notifies the sender if none is left. */

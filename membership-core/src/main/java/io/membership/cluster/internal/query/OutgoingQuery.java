@@ -92,7 +92,7 @@ final class OutgoingQuery implements PendingQuery {
 
 	private boolean closed;
 
-	private final List<Runnable> closeActions = new ArrayList<>(2);
+	private final List<Runnable> closeActions = new ArrayList<>(4);
 
 	private long lamportTime;
 
@@ -275,7 +275,7 @@ final class OutgoingQuery implements PendingQuery {
 		return known.size() < this.maxReplies && known.add(from);
 	}
 
-	/** Called if the stream that carries the query has failed. */
+	/** Called if a large query could not be sent. */
 	void fail(Throwable why) {
 		if (!this.closed) {
 			this.closed = true;

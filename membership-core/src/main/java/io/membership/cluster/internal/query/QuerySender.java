@@ -28,6 +28,7 @@ import io.membership.cluster.internal.members.Members;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.Cancellable;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.SerfCodec;
@@ -109,8 +110,7 @@ public final class QuerySender {
 		return config.memberlist()
 			.gossip()
 			.interval()
-			.multipliedBy(config.queries().timeoutMultiplier())
-			.multipliedBy(scale);
+			.multipliedBy((long) config.queries().timeoutMultiplier() * scale);
 	}
 
 	private static int presentCount(Memberlist memberlist) {
@@ -258,9 +258,7 @@ public final class QuerySender {
 		query.prepareForSend(message, this.members.presentCount());
 		this.pendingQueries.add(query);
 		query.markSent();
-		// Capture only the ID, so that the timer does not retain the payload and the
-		// answers of a query that has ended.
-		this.context.schedule(Duration.ofNanos(message.timeoutNanos()), () -> closeQuery(id));
+		query.whenClosed(this.context.runtime().schedule(message.timeoutNanos(), () -> closeQuery(id))::cancel);
 		if (!query.request().isDirect()) {
 			CompletableFuture<@Nullable Void> delivered = query.delivered();
 			this.broadcasts.queries()
@@ -301,11 +299,8 @@ public final class QuerySender {
 			this.pendingQueries.close(query);
 			return;
 		}
-		Duration delay = this.context.config()
-			.memberlist()
-			.gossip()
-			.interval()
-			.dividedBy(GOSSIP_TO_RETRANSMIT_INTERVAL_RATIO);
+		long delay = this.context.config().memberlist().gossip().interval().toNanos()
+				/ GOSSIP_TO_RETRANSMIT_INTERVAL_RATIO;
 		// A retransmission must not run the query a second time. That could happen if the
 		// recipient has forgotten this sender after a long delay, or if its run ID is
 		// unknown and it has restarted.
@@ -323,23 +318,25 @@ public final class QuerySender {
 					this.pendingQueries.close(query);
 				}
 			});
-			scheduleRetransmission(query.id(), delay, null);
+			query.whenClosed(scheduleRetransmission(query.id(), delay, null)::cancel);
 			return;
 		}
 		this.memberlist.sendBestEffort(target, encoded);
 		// After startBy, retransmissions only ask for the cached reply.
 		long startBy = this.context.now() + repeatNanos;
-		scheduleRetransmission(query.id(), delay, () -> (this.context.now() - startBy < 0) ? encoded
-				: SerfCodec.encode(message.asReplyOnlyRetransmission()));
+		Supplier<byte[]> packet = () -> (this.context.now() - startBy < 0) ? encoded
+				: SerfCodec.encode(message.asReplyOnlyRetransmission());
+		// Cancel the timer, or each answered call would wake the event loop once more.
+		query.whenClosed(scheduleRetransmission(query.id(), delay, packet)::cancel);
 	}
 
 	/**
 	 * Repeats the packet of a direct query, if it has one, at growing intervals. Ends the
 	 * query when its member is gone.
 	 */
-	private void scheduleRetransmission(long id, Duration delay, @Nullable Supplier<byte[]> packet) {
-		long nanos = Math.max(delay.toNanos(), this.pendingQueries.size() * RETRANSMIT_NANOS_PER_QUERY);
-		this.context.runtime().schedule(nanos, () -> {
+	private Cancellable scheduleRetransmission(long id, long delayNanos, @Nullable Supplier<byte[]> packet) {
+		long nanos = Math.max(delayNanos, this.pendingQueries.size() * RETRANSMIT_NANOS_PER_QUERY);
+		return this.context.runtime().schedule(nanos, () -> {
 			OutgoingQuery query = this.pendingQueries.get(id);
 			Member target = (query != null) ? findRecipient(query.request().nodes().get(0)) : null;
 			if (target == null) {
@@ -349,8 +346,8 @@ public final class QuerySender {
 			if (packet != null) {
 				this.memberlist.sendBestEffort(target, packet.get());
 			}
-			Duration max = this.context.config().memberlist().probe().timeout();
-			scheduleRetransmission(id, Collections.min(List.of(delay.multipliedBy(2), max)), packet);
+			long max = this.context.config().memberlist().probe().timeout().toNanos();
+			scheduleRetransmission(id, Math.min(2 * delayNanos, max), packet);
 		});
 	}
 

@@ -114,13 +114,25 @@ public final class PacketSender {
 	}
 
 	/**
+	 * Sends an encoded user message. A member gets it uncompressed if it fits into a
+	 * packet, because the attempt would cost more than sending it.
+	 */
+	public void sendUserMessage(InetSocketAddress to, byte[] encoded, boolean crc,
+			Transport.FailureCallback onFailure) {
+		if (crc && encoded.length <= MESSAGE_TYPE_BYTES + maxMessageBytes()) {
+			sendPacket(to, this.codec.encodeUncompressed(encoded), onFailure);
+		}
+		else {
+			sendEncoded(to, List.of(encoded), crc, onFailure);
+		}
+	}
+
+	/**
 	 * Sends an extension message. It is not compressed: the attempt would cost more than
 	 * sending it.
 	 */
 	public void sendExtension(InetSocketAddress to, Message.Extension message) {
-		byte[] packet = this.codec.encodeUncompressed(MessageCodec.encode(message));
-		this.metrics.addBytes(Direction.OUT, packet.length);
-		this.transport.sendPacket(to, packet, null);
+		sendPacket(to, this.codec.encodeUncompressed(MessageCodec.encode(message)), null);
 	}
 
 	/**
@@ -167,9 +179,13 @@ public final class PacketSender {
 			this.metrics.increment(TransportDrop.TOO_LARGE);
 		}
 		for (byte[] packet : packets) {
-			this.metrics.addBytes(Direction.OUT, packet.length);
-			this.transport.sendPacket(to, packet, onFailure);
+			sendPacket(to, packet, onFailure);
 		}
+	}
+
+	private void sendPacket(InetSocketAddress to, byte[] packet, Transport.@Nullable FailureCallback onFailure) {
+		this.metrics.addBytes(Direction.OUT, packet.length);
+		this.transport.sendPacket(to, packet, onFailure);
 	}
 
 }

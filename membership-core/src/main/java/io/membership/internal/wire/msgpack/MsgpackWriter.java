@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes consecutive msgpack values to a growing buffer, in memberlist's dialect: text
  * and bytes are both raw (never str8 or bin), and integers take their shortest form.
- * Other dialects can be built on {@link #writeFormatAndNumber} and {@link #raw}. Not
- * thread-safe.
+ * Other dialects can be built on {@link #writeFormatAndNumber} and {@link #raw}. Arrays
+ * must not change until {@link #toByteArray} has returned. Not thread-safe.
  */
 public final class MsgpackWriter {
 
@@ -20,9 +20,23 @@ public final class MsgpackWriter {
 
 	private static final int MAX_FIXMAP_OR_FIXARRAY_SIZE = 15;
 
+	/** Shorter arrays are copied immediately. */
+	private static final int MIN_DEFERRED_BYTES = 64;
+
+	private static final byte[] NO_BYTES = {};
+
 	private byte[] buf = new byte[128];
 
 	private int length;
+
+	/**
+	 * The first large array, which is usually a message's payload. It bypasses the
+	 * buffer, so that it is copied only once.
+	 */
+	private byte[] deferred = NO_BYTES;
+
+	/** Where in the buffer {@link #deferred} belongs. */
+	private int deferredOffset;
 
 	/**
 	 * Creates a writer for a message that starts with a type byte.
@@ -130,16 +144,16 @@ public final class MsgpackWriter {
 	 * @param value the bytes, or {@code null} for nil
 	 */
 	public MsgpackWriter bytes(byte @Nullable [] value) {
-		if (value == null) {
-			return nil();
-		}
-		return ((value.length <= MAX_FIXSTR_BYTES) ? writeByte(0xa0 | value.length)
-				: writeSizeHeader(0xda, value.length))
-			.raw(value);
+		return (value != null) ? writeBytesHeader(value.length).raw(value) : nil();
 	}
 
 	/** Writes bytes without a header. */
 	public MsgpackWriter raw(byte[] bytes) {
+		if (bytes.length >= MIN_DEFERRED_BYTES && this.deferred.length == 0) {
+			this.deferred = bytes;
+			this.deferredOffset = this.length;
+			return this;
+		}
 		ensureCapacity(bytes.length);
 		System.arraycopy(bytes, 0, this.buf, this.length, bytes.length);
 		this.length += bytes.length;
@@ -165,7 +179,21 @@ public final class MsgpackWriter {
 	 * @return a copy
 	 */
 	public byte[] toByteArray() {
-		return Arrays.copyOf(this.buf, this.length);
+		int offset = this.deferredOffset;
+		byte[] all = new byte[this.length + this.deferred.length];
+		System.arraycopy(this.buf, 0, all, 0, offset);
+		System.arraycopy(this.deferred, 0, all, offset, this.deferred.length);
+		System.arraycopy(this.buf, offset, all, offset + this.deferred.length, this.length - offset);
+		return all;
+	}
+
+	/** Writes the name of a field, which is ASCII, without allocating its bytes. */
+	MsgpackWriter fieldName(String name) {
+		writeBytesHeader(name.length());
+		for (int i = 0; i < name.length(); i++) {
+			writeByte(name.charAt(i));
+		}
+		return this;
 	}
 
 	/** Adds one to the number of fields in the one-byte header of a struct. */
@@ -174,6 +202,10 @@ public final class MsgpackWriter {
 			throw new IllegalStateException("A struct can have at most " + MAX_FIXMAP_OR_FIXARRAY_SIZE + " fields");
 		}
 		this.buf[header]++;
+	}
+
+	private MsgpackWriter writeBytesHeader(int size) {
+		return (size <= MAX_FIXSTR_BYTES) ? writeByte(0xa0 | size) : writeSizeHeader(0xda, size);
 	}
 
 	/** Writes a size in 16 bits, or in 32 bits with the next format. */

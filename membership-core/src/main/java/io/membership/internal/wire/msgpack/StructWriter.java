@@ -24,7 +24,7 @@ public final class StructWriter {
 	 */
 	public MsgpackWriter field(String name) {
 		this.out.incrementFieldCount(this.headerOffset);
-		return this.out.text(name);
+		return this.out.fieldName(name);
 	}
 
 	/**
