@@ -7,7 +7,7 @@
 # SIZES     ascending. A library for the JVM that forms no cluster in any round is left out of the larger sizes
 # PEERS     go (HashiCorp memberlist), hazelcast, hazelcast-reliable, jgroups, scalecube, topic (see OURS)
 # OURS      what the peers are compared with: ours (user events), remote-events, or topic (their transport,
-#           with byte arrays and without Spring). The last two need EXTRA=-processes
+#           with byte arrays and without Spring). remote-events needs EXTRA=-processes
 # EXTRA     further options for all programs, such as "-quick" or "-fails 1"
 # LIMIT     seconds after which a program is stopped (900)
 # JAVA_OPTS, OUT (file for the records), GOPATH (where memberlist's sources are; Debian's by default)

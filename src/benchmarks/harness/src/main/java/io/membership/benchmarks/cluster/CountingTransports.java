@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * streams in both directions at the connecting side, so that each exchange counts once. A
  * request or a reply counts as one segment, because loopback's segments are that large.
  */
-final class CountingTransports implements TransportFactory {
+public final class CountingTransports implements TransportFactory {
 
 	private final TransportFactory transports;
 
@@ -30,11 +30,11 @@ final class CountingTransports implements TransportFactory {
 
 	private final LongAdder segmentBytes = new LongAdder();
 
-	CountingTransports(TransportFactory transports) {
+	public CountingTransports(TransportFactory transports) {
 		this.transports = transports;
 	}
 
-	Traffic traffic() {
+	public Traffic traffic() {
 		return new Traffic(this.packets.sum(), this.packetBytes.sum(), this.segments.sum(), this.segmentBytes.sum());
 	}
 

@@ -5,14 +5,13 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.membership.benchmarks.cluster.Peer;
-import io.membership.benchmarks.cluster.Traffic;
 import io.membership.channel.Channels;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.TopicMetrics.Counter;
 import io.membership.gossip.Membership;
 
-/** This library's members with reliable topics. Requires {@code -processes}. */
+/** This library's members with reliable topics. */
 abstract class ChannelsPeer implements Peer {
 
 	private final List<TopicMetrics> metrics = new CopyOnWriteArrayList<>();
@@ -34,11 +33,6 @@ abstract class ChannelsPeer implements Peer {
 
 	private long sum(Counter counter) {
 		return this.metrics.stream().mapToLong((member) -> member.count(counter)).sum();
-	}
-
-	@Override
-	public final Traffic traffic() {
-		throw new UnsupportedOperationException(name() + " requires the option -processes");
 	}
 
 }

@@ -34,6 +34,25 @@ final class JGroupsPeer extends TcpPeer {
 		return new JGroupsMember(cluster, index);
 	}
 
+	/** Creates a channel that is not yet connected. */
+	static JChannel channel(int seedPort, int port) throws Exception {
+		// tcp.xml enables Nagle's algorithm, which delays single messages
+		System.setProperty("tcp-nodelay", "true");
+		JChannel created = new JChannel("tcp.xml").name(address(port));
+		ProtocolStack stack = created.getProtocolStack();
+		InetAddress host = host(port);
+		TP transport = stack.getTransport();
+		transport.setBindAddress(host);
+		transport.setBindPort(port);
+		transport.getDiagnosticsHandler().setEnabled(false);
+		stack.<FD_SOCK2>findProtocol(FD_SOCK2.class).setBindAddress(host);
+		stack.<GMS>findProtocol(GMS.class).printLocalAddress(false);
+		stack.<TCPPING>findProtocol(TCPPING.class)
+			.setInitialHosts(List.of(new InetSocketAddress(host(seedPort), seedPort)))
+			.setPortRange(0);
+		return created;
+	}
+
 	private static final class JGroupsMember extends TcpMember implements Receiver {
 
 		private volatile @Nullable JChannel channel;
@@ -50,20 +69,7 @@ final class JGroupsPeer extends TcpPeer {
 
 		@Override
 		void connect() throws Exception {
-			// tcp.xml enables Nagle's algorithm, which delays single messages
-			System.setProperty("tcp-nodelay", "true");
-			JChannel created = new JChannel("tcp.xml").name(address());
-			ProtocolStack stack = created.getProtocolStack();
-			InetAddress host = host(port());
-			TP transport = stack.getTransport();
-			transport.setBindAddress(host);
-			transport.setBindPort(port());
-			transport.getDiagnosticsHandler().setEnabled(false);
-			stack.<FD_SOCK2>findProtocol(FD_SOCK2.class).setBindAddress(host);
-			stack.<GMS>findProtocol(GMS.class).printLocalAddress(false);
-			stack.<TCPPING>findProtocol(TCPPING.class)
-				.setInitialHosts(List.of(new InetSocketAddress(host(TcpPeer.port(0)), TcpPeer.port(0))))
-				.setPortRange(0);
+			JChannel created = channel(TcpPeer.port(0), port());
 			created.setReceiver(this);
 			created.connect("benchmark");
 			this.channel = created;

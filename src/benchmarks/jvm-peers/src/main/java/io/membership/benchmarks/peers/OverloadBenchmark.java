@@ -12,7 +12,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.membership.benchmarks.peers.AskBenchmark.Note;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.QueryException;
@@ -20,7 +19,6 @@ import io.membership.testing.Eventually;
 import io.membership.testing.SteadyLoad;
 import io.membership.testing.SteadyLoad.Phase;
 
-import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 
 /**
@@ -49,69 +47,60 @@ public final class OverloadBenchmark {
 
 	private static final Note LARGE = Note.random(2048);
 
+	private static final Note VERY_LARGE = Note.random(900_000);
+
+	private static final String CALLEE = Applications.name(1);
+
 	private final AtomicLong answered = new AtomicLong();
 
 	private final SteadyLoad load = new SteadyLoad(this::send);
 
 	private final ClusterTemplate cluster;
 
-	private final int roundTripMillis;
-
 	private final String kind;
 
-	private OverloadBenchmark(ClusterTemplate cluster, int roundTripMillis, String kind) {
+	private OverloadBenchmark(ClusterTemplate cluster, String kind) {
 		this.cluster = cluster;
-		this.roundTripMillis = roundTripMillis;
 		this.kind = kind;
 	}
 
 	/**
 	 * Runs the benchmark.
-	 * @param args the address at which the applications reach each other, its round trip
-	 * in milliseconds, and the kinds of calls, separated by spaces
+	 * @param args the kinds of calls, and the loads in percent, each separated by spaces
 	 * @throws Exception if an application does not start
 	 */
 	public static void main(String[] args) throws Exception {
-		// another peer brings native epoll, which the starter does not include
-		System.setProperty("io.netty.transport.noNative", "true");
 		PrintStream table = System.out;
 		System.setOut(System.err);
-		if (List.of(args).contains(AskBenchmark.CALLEE)) {
-			start(AskBenchmark.CALLEE, 1, args[0]);
+		ClusterTemplate cluster = start();
+		if (Applications.INDEX > 0) {
 			table.println();
 			// until the caller exits
 			System.in.read();
 		}
 		else {
-			ClusterTemplate cluster = start("caller", 0, args[0]);
-			Process callee = AskBenchmark.startCallee();
-			for (String kind : args[2].split(" ", -1)) {
-				OverloadBenchmark benchmark = new OverloadBenchmark(cluster, Integer.parseInt(args[1]), kind);
+			Process callee = Applications.fork(1);
+			if (callee.getInputStream().read() < 0) {
+				throw new IOException("The callee did not start");
+			}
+			for (String kind : args[0].split(" ", -1)) {
+				OverloadBenchmark benchmark = new OverloadBenchmark(cluster, kind);
 				Eventually.await("the first answer").until(() -> benchmark.call().join());
 				double capacity = benchmark.capacity();
-				for (int percent : List.of(NORMAL_PERCENT, 125, 200)) {
-					table.println(benchmark.run(capacity, percent, callee));
+				for (String percent : args[1].split(" ", -1)) {
+					table.println(benchmark.run(capacity, Integer.parseInt(percent), callee));
 				}
 			}
 		}
 		Runtime.getRuntime().halt(0);
 	}
 
-	private static ClusterTemplate start(String name, int index, String address) {
-		List<String> options = new ArrayList<>(List.of("--spring.main.banner-mode=off", "--logging.level.root=warn",
-				"--spring.main.web-application-type=none", "--membership.node-name=" + name,
-				"--membership.encryption.required=false", "--membership.bind-address=0.0.0.0",
-				"--membership.advertise-address=" + address, "--membership.bind-port=" + TcpPeer.port(index),
-				"--membership.join=" + address + ":" + TcpPeer.port(0)));
+	private static ClusterTemplate start() {
+		List<String> options = new ArrayList<>(List.of("--spring.main.web-application-type=none"));
 		if ("1".equals(System.getenv("TLS"))) {
-			String bundle = "--spring.ssl.bundle.pem.members.";
-			String files = "=classpath:io/membership/testing/tls/";
-			options.addAll(
-					List.of("--membership.ssl.bundle=members", bundle + "keystore.certificate" + files + "member.pem",
-							bundle + "keystore.private-key" + files + "member-key.pem",
-							bundle + "truststore.certificate" + files + "ca.pem"));
+			options.addAll(Applications.TLS);
 		}
-		return SpringApplication.run(Handlers.class, options.toArray(String[]::new)).getBean(ClusterTemplate.class);
+		return Applications.run(Handlers.class, options).getBean(ClusterTemplate.class);
 	}
 
 	/** Overloads the callee, or stalls it if the percentage is the normal one. */
@@ -137,7 +126,7 @@ public final class OverloadBenchmark {
 		Phase after = this.load.offer(normalRate, 5);
 		this.load.offer(normalRate, 4);
 		return String.format(Locale.ROOT, "| %d | %s | %.0f | %.0f %%%s | %.0f %% | %s | %s | %.1f |",
-				this.roundTripMillis, this.kind, capacity, 100.0 * during.sent() / seconds / capacity,
+				Applications.ROUND_TRIP_MILLIS, this.kind, capacity, 100.0 * during.sent() / seconds / capacity,
 				stall ? ", stalled" : "", 100.0 * during.arrived() / seconds / capacity, before, after,
 				ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
 	}
@@ -158,7 +147,7 @@ public final class OverloadBenchmark {
 
 	/** Returns the best throughput of three numbers of concurrent callers. */
 	private double measureCapacity() throws InterruptedException {
-		int step = this.kind.equals("small") ? 32 + 4 * this.roundTripMillis : 16;
+		int step = this.kind.equals("small") ? 32 + 4 * Applications.ROUND_TRIP_MILLIS : 16;
 		Semaphore callers = new Semaphore(0);
 		double best = 0;
 		for (int i = 0; i < 3; i++) {
@@ -192,10 +181,10 @@ public final class OverloadBenchmark {
 	/** Completes with whether the correct answer has arrived in time. */
 	private CompletableFuture<Boolean> call() {
 		long start = System.nanoTime();
-		Note expected = this.kind.equals("large-answer") ? LARGE : SMALL;
+		Note expected = note("large-answer");
 		try {
-			return this.cluster.ask(AskBenchmark.CALLEE, this.kind)
-				.payload(this.kind.equals("large-request") ? LARGE : SMALL)
+			return this.cluster.ask(CALLEE, this.kind)
+				.payload(note("large-request"))
 				.timeout(TIMEOUT)
 				.answerAsync(Note.class)
 				.handle((answer, failure) -> {
@@ -207,6 +196,14 @@ public final class OverloadBenchmark {
 		catch (QueryException ex) {
 			return CompletableFuture.completedFuture(false);
 		}
+	}
+
+	/** Returns the payload of the direction that is large in the given kind of call. */
+	private Note note(String largeKind) {
+		if (this.kind.equals("very-large")) {
+			return VERY_LARGE;
+		}
+		return this.kind.equals(largeKind) ? LARGE : SMALL;
 	}
 
 	private static double secondsSince(long startNanos) {
@@ -236,6 +233,11 @@ public final class OverloadBenchmark {
 		@OnQuery("large-answer")
 		Note largeAnswer(Note note) {
 			return LARGE;
+		}
+
+		@OnQuery("very-large")
+		Note veryLarge(Note note) {
+			return note;
 		}
 
 		@OnQuery("large-request")

@@ -7,6 +7,7 @@ import java.util.Objects;
 import io.membership.benchmarks.Measurement;
 import io.membership.benchmarks.cluster.BenchmarkMember;
 import io.membership.benchmarks.cluster.Reports;
+import io.membership.benchmarks.cluster.Traffic;
 import io.membership.bus.RemoteEvent;
 import io.membership.cluster.Cluster;
 import io.membership.spring.event.MemberFailedEvent;
@@ -35,6 +36,11 @@ final class RemoteEventsPeer extends ChannelsPeer {
 	@Override
 	public BenchmarkMember member(Reports cluster, int index) {
 		return new Application(cluster, index);
+	}
+
+	@Override
+	public Traffic traffic() {
+		throw new UnsupportedOperationException(name() + " requires the option -processes");
 	}
 
 	@RemoteEvent

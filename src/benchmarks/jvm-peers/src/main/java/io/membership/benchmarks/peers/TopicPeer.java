@@ -7,7 +7,9 @@ import java.util.Objects;
 
 import io.membership.benchmarks.Measurement;
 import io.membership.benchmarks.cluster.BenchmarkMember;
+import io.membership.benchmarks.cluster.CountingTransports;
 import io.membership.benchmarks.cluster.Reports;
+import io.membership.benchmarks.cluster.Traffic;
 import io.membership.bus.internal.MessageChannel;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
@@ -23,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TopicPeer extends ChannelsPeer {
 
+	/** Each member has its own event loop, as it does in an application. */
+	private final CountingTransports transports = new CountingTransports(
+			(options) -> new NettyTransportFactory().bind(options));
+
 	@Override
 	public String name() {
 		return Measurement.IMPL + "-topic";
@@ -31,6 +37,11 @@ final class TopicPeer extends ChannelsPeer {
 	@Override
 	public BenchmarkMember member(Reports cluster, int index) {
 		return new Member(cluster, index);
+	}
+
+	@Override
+	public Traffic traffic() {
+		return this.transports.traffic();
 	}
 
 	private final class Member extends TcpMember implements MessageChannel.Receiver {
@@ -44,7 +55,7 @@ final class TopicPeer extends ChannelsPeer {
 			MemberlistConfig config = MemberlistConfig.lan(address())
 				.withNetwork(
 						(network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(port()));
-			this.member = InternalCluster.create(ClusterConfig.of(config), NettyTransportFactory.shared());
+			this.member = InternalCluster.create(ClusterConfig.of(config), TopicPeer.this.transports);
 		}
 
 		@Override
