@@ -1,9 +1,15 @@
 package io.membership.bus;
 
+import java.util.Map;
+
 import io.membership.internal.SafeText;
 import io.membership.spring.internal.event.ModuleEvent;
 
 import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.ResolvableTypeProvider;
+import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.ConcurrentReferenceHashMap.ReferenceType;
 
 /**
  * Published for each {@link RemoteEvent} received from another member. Listeners for the
@@ -15,6 +21,10 @@ import org.springframework.context.PayloadApplicationEvent;
  */
 @ModuleEvent
 public final class ReceivedRemoteEvent<T> extends PayloadApplicationEvent<T> {
+
+	/** The entries are weak, so that they pin no class loader. */
+	private static final Map<Class<?>, ResolvableType> typesByPayload = new ConcurrentReferenceHashMap<>(16,
+			ReferenceType.WEAK);
 
 	private final String member;
 
@@ -35,6 +45,19 @@ public final class ReceivedRemoteEvent<T> extends PayloadApplicationEvent<T> {
 	 */
 	public String getMember() {
 		return this.member;
+	}
+
+	@Override
+	public ResolvableType getResolvableType() {
+		if (getPayload() instanceof ResolvableTypeProvider) {
+			return super.getResolvableType();
+		}
+		ResolvableType type = typesByPayload.get(getPayload().getClass());
+		if (type == null) {
+			type = super.getResolvableType();
+			typesByPayload.put(getPayload().getClass(), type);
+		}
+		return type;
 	}
 
 	@Override

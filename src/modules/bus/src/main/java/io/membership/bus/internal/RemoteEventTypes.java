@@ -39,6 +39,16 @@ public final class RemoteEventTypes {
 	 */
 	private static final int MAX_UNKNOWN_NAMES = 1000;
 
+	/** Asked for every application event. A Boolean pins no class loader. */
+	private static final ClassValue<Boolean> REMOTE = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			return AnnotationUtils.findAnnotation(type, RemoteEvent.class) != null;
+		}
+
+	};
+
 	private final ClassLoader classLoader;
 
 	private final List<String> packages;
@@ -160,7 +170,7 @@ public final class RemoteEventTypes {
 
 	/** Returns whether a type or a supertype is annotated with {@link RemoteEvent}. */
 	public static boolean isRemote(Class<?> type) {
-		return AnnotationUtils.findAnnotation(type, RemoteEvent.class) != null;
+		return REMOTE.get(type);
 	}
 
 	/** Rejects a class whose instances a receiver cannot restore. */

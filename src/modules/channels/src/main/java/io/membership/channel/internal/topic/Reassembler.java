@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.wire.ByteReader;
+import io.membership.internal.wire.WireDrop;
 import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +34,19 @@ final class Reassembler {
 
 	/** Parses the payload of a segment. */
 	static Content parseSegment(byte[] payload) throws WireException {
-		ByteReader in = new ByteReader(payload, 0);
-		byte[] continuation = in.bytes(payload.length);
+		ByteReader prefix = new ByteReader(payload, 0);
+		int continued = prefix.boundedVarint(payload.length);
+		if (continued > prefix.remaining()) {
+			throw new WireException(WireDrop.MALFORMED, "malformed segment: truncated");
+		}
+		ByteBuffer continuation = ByteBuffer.wrap(payload, payload.length - prefix.remaining(), continued);
+		ByteReader in = new ByteReader(payload, continuation.limit());
 		List<byte[]> messages = new ArrayList<>();
 		while (!in.isAtEnd()) {
 			int length = in.boundedVarint(Topic.MAX_MESSAGE_BYTES);
 			if (length > in.remaining()) {
-				return new Content(continuation, messages, in.readRemaining(), length);
+				return new Content(continuation, messages,
+						ByteBuffer.wrap(payload, payload.length - in.remaining(), in.remaining()), length);
 			}
 			messages.add(in.raw(length));
 		}
@@ -65,7 +72,7 @@ final class Reassembler {
 		int discarded = 0;
 		ByteBuffer message = this.partialMessage;
 		if (message != null) {
-			boolean fits = content.continuation().length <= message.remaining();
+			boolean fits = content.continuation().remaining() <= message.remaining();
 			if (fits && !message.put(content.continuation()).hasRemaining()) {
 				discardPartialMessage();
 				complete.accept(message.array());
@@ -103,14 +110,14 @@ final class Reassembler {
 	}
 
 	/**
-	 * The parts of a segment.
+	 * The parts of a segment. The fragments are views of its payload, and are read once.
 	 *
 	 * @param continuation the next fragment of an earlier message; may be empty
 	 * @param wholeMessages the messages that are entirely in the segment
 	 * @param firstFragment the first fragment of a message, if there is one
 	 * @param fragmentedMessageLength the total length of that message
 	 */
-	record Content(byte[] continuation, List<byte[]> wholeMessages, byte @Nullable [] firstFragment,
+	record Content(ByteBuffer continuation, List<byte[]> wholeMessages, @Nullable ByteBuffer firstFragment,
 			int fragmentedMessageLength) {
 
 		int startedMessageCount() {

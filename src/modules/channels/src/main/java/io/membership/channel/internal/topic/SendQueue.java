@@ -2,8 +2,8 @@ package io.membership.channel.internal.topic;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 
 import io.membership.internal.runtime.BacklogCounter;
@@ -70,31 +70,44 @@ final class SendQueue {
 	 * @param callbacks collects the callbacks of the messages that have left the queue
 	 */
 	void moveSegment(SegmentBuffer buffer, int room, boolean continuationOnly, List<Runnable> callbacks) {
-		ByteWriter out = new ByteWriter();
 		Entry first = this.entries.getFirst();
 		int continued = (this.firstMessageOffset > 0)
 				? Math.min(first.message().length - this.firstMessageOffset, room - MAX_LENGTH_PREFIX_BYTES) : 0;
-		out.varint(continued);
+		// Measure first, so that the bytes are copied only once.
+		int size = prefixBytes(continued) + continued;
+		int begun = 0;
+		Iterator<Entry> waiting = this.entries.iterator();
+		boolean open = !continuationOnly
+				&& (continued == 0 || waiting.next().message().length == this.firstMessageOffset + continued);
+		while (open && waiting.hasNext()) {
+			int length = waiting.next().message().length;
+			int free = room - size - MAX_LENGTH_PREFIX_BYTES;
+			boolean fitsNextSegment = length < room - MAX_LENGTH_PREFIX_BYTES;
+			open = length <= free;
+			if (open || (!fitsNextSegment && free > 0)) {
+				size += prefixBytes(length) + Math.min(length, free);
+				begun++;
+			}
+		}
+		ByteWriter out = new ByteWriter(size).varint(continued);
 		if (continued > 0) {
 			writeFragment(out, continued, callbacks);
 		}
-		int begun = 0;
-		while (!continuationOnly && !isEmpty() && this.firstMessageOffset == 0) {
+		for (int i = 0; i < begun; i++) {
 			int length = this.entries.getFirst().message().length;
-			int free = room - out.size() - MAX_LENGTH_PREFIX_BYTES;
-			boolean fitsNextSegment = length < room - MAX_LENGTH_PREFIX_BYTES;
-			if (length > free && (fitsNextSegment || free <= 0)) {
-				break;
-			}
-			writeFragment(out.varint(length), Math.min(length, free), callbacks);
-			begun++;
+			out.varint(length);
+			writeFragment(out, Math.min(length, size - out.size()), callbacks);
 		}
 		buffer.add(out.toByteArray(), first.queuedAtNanos(), begun);
 	}
 
+	private static int prefixBytes(int length) {
+		return (length < 1 << 7) ? 1 : (length < 1 << 14) ? 2 : MAX_LENGTH_PREFIX_BYTES;
+	}
+
 	private void writeFragment(ByteWriter out, int length, List<Runnable> callbacks) {
 		Entry entry = this.entries.getFirst();
-		out.raw(Arrays.copyOfRange(entry.message(), this.firstMessageOffset, this.firstMessageOffset + length));
+		out.raw(entry.message(), this.firstMessageOffset, length);
 		this.firstMessageOffset += length;
 		if (this.firstMessageOffset == entry.message().length) {
 			this.firstMessageOffset = 0;

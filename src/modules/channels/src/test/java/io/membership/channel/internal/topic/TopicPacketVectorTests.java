@@ -66,10 +66,10 @@ class TopicPacketVectorTests {
 	@Test
 	void aPayloadHasAContinuationWholeMessagesAndAFirstFragment() throws WireException {
 		Reassembler.Content content = Reassembler.parseSegment(PAYLOAD);
-		List<byte[]> parts = new ArrayList<>(content.wholeMessages());
+		List<ByteBuffer> parts = new ArrayList<>(content.wholeMessages().stream().map(ByteBuffer::wrap).toList());
 		parts.add(0, content.continuation());
 		parts.add(content.firstFragment());
-		assertThat(parts).map((part) -> new String(part, StandardCharsets.UTF_8))
+		assertThat(parts).map((part) -> StandardCharsets.UTF_8.decode(part).toString())
 			.containsExactly("end", "one", "", "head");
 		assertThat(content.fragmentedMessageLength()).isEqualTo(300);
 	}
