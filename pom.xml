@@ -719,7 +719,7 @@
 							<execution>
 								<id>streams</id>
 								<configuration>
-									<targetClasses>*.ByteBudget*,*.FrameBuffer*,*.InboundStream*,*.OutboundStream*,*.StreamAcceptor*,*.StreamLimits*</targetClasses>
+									<targetClasses>*.ByteBudget*,*.FrameBuffer*,*.InboundStream*,*.OutboundStream*,*.Permit*,*.StreamAcceptor*,*.StreamLimits*</targetClasses>
 									<targetTests>*.ExchangeTests*,*.FrameBufferTests*,*.InboundStreamTests*,*.StreamAcceptorTests*,*.StreamBudgetTests*,*.StreamLimitsTests*,*.UnauthenticatedStreamTests*</targetTests>
 									<mutationThreshold>66</mutationThreshold>
 								</configuration>

@@ -96,6 +96,12 @@ public final class HoldingTransports implements TransportFactory {
 				}
 
 				@Override
+				public boolean onLinkPacket(InetSocketAddress from, byte[] packet) {
+					pass(() -> handler.onLinkPacket(from, packet));
+					return true;
+				}
+
+				@Override
 				public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 					pass(() -> handler.onFrame(from, frame, reply));
 				}
@@ -131,6 +137,11 @@ public final class HoldingTransports implements TransportFactory {
 		@Override
 		public void exchange(InetSocketAddress to, byte[] request, Duration timeout, ExchangeCallback callback) {
 			pass(() -> this.transport.exchange(to, request, timeout, callback));
+		}
+
+		@Override
+		public void sendOnLink(String member, InetSocketAddress to, LinkTransfer transfer) {
+			pass(() -> this.transport.sendOnLink(member, to, transfer));
 		}
 
 		@Override

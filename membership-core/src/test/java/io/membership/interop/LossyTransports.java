@@ -98,24 +98,31 @@ final class LossyTransports implements TransportFactory {
 
 		@Override
 		public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
-			if (reaches(callback)) {
+			if (reaches(callback::failed)) {
 				this.transport.sendFrame(to, frame, timeout, callback);
 			}
 		}
 
 		@Override
 		public void exchange(InetSocketAddress to, byte[] request, Duration timeout, ExchangeCallback callback) {
-			if (reaches(callback)) {
+			if (reaches(callback::failed)) {
 				this.transport.exchange(to, request, timeout, callback);
 			}
 		}
 
-		private boolean reaches(ExchangeCallback callback) {
+		private boolean reaches(FailureCallback callback) {
 			boolean reaches = !LossyTransports.this.partitioned;
 			if (!reaches) {
 				runtime().execute(() -> callback.failed(new NoRouteToHostException("partition")));
 			}
 			return reaches;
+		}
+
+		@Override
+		public void sendOnLink(String member, InetSocketAddress to, LinkTransfer transfer) {
+			if (reaches(transfer)) {
+				this.transport.sendOnLink(member, to, transfer);
+			}
 		}
 
 		@Override
@@ -141,6 +148,11 @@ final class LossyTransports implements TransportFactory {
 			else {
 				this.handler.onPacket(from, packet);
 			}
+		}
+
+		@Override
+		public boolean onLinkPacket(InetSocketAddress from, byte[] packet) {
+			return !LossyTransports.this.partitioned && this.handler.onLinkPacket(from, packet);
 		}
 
 		@Override

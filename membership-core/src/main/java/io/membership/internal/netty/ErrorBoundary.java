@@ -9,6 +9,7 @@ import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
+import io.membership.internal.runtime.stream.StreamErrors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * <p>
  * One instance per member, confined to the event loop except for failing the member.
  */
-final class ErrorBoundary {
+final class ErrorBoundary implements StreamErrors {
 
 	private static final Logger logger = LoggerFactory.getLogger(NettyTransport.class);
 
@@ -38,8 +39,8 @@ final class ErrorBoundary {
 		this.handler = handler;
 	}
 
-	/** Runs a task, and fails the member if it throws. */
-	void runCatching(Runnable task) {
+	@Override
+	public void runCatching(Runnable task) {
 		try {
 			task.run();
 		}
@@ -48,8 +49,8 @@ final class ErrorBoundary {
 		}
 	}
 
-	/** Counts and logs an exception from decoding a packet or frame. */
-	void onDecodingException(Throwable thrown) {
+	@Override
+	public void onDecodingException(Throwable thrown) {
 		if (thrown instanceof OutOfMemoryError || thrown instanceof LinkageError) {
 			failMember(thrown);
 			return;
@@ -75,8 +76,8 @@ final class ErrorBoundary {
 		return this.failure.minimalCompletionStage();
 	}
 
-	/** Reports a drop to the handler, if one is set. */
-	void reportDrop(DropReason reason, @Nullable InetSocketAddress from) {
+	@Override
+	public void reportDrop(DropReason reason, @Nullable InetSocketAddress from) {
 		if (this.handler == null) {
 			return;
 		}

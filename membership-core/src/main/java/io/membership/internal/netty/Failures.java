@@ -7,8 +7,6 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
-import java.net.SocketTimeoutException;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -103,17 +101,8 @@ final class Failures {
 		return withCause(new EOFException(prefix + "it closes the connection"), cause);
 	}
 
-	static FrameRefusedException unexpectedHttp() {
-		return new FrameRefusedException(TransportDrop.HTTP, "the peer speaks HTTP");
-	}
-
 	static EOFException closedByPeer(InetSocketAddress peer, String before) {
 		return new EOFException(Addresses.format(peer) + " closed the connection before " + before);
-	}
-
-	static SocketTimeoutException timeout(InetSocketAddress peer, Duration timeout, String during) {
-		return new SocketTimeoutException(
-				Addresses.format(peer) + " did not respond within " + timeout.toMillis() + " ms: " + during);
 	}
 
 	private static <E extends IOException> E withCause(E failure, @Nullable Throwable cause) {

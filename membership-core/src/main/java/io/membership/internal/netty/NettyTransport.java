@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,12 +16,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.Addresses;
 import io.membership.PacketProtocol;
-import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.HostNetwork;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.runtime.stream.ByteBudget;
+import io.membership.internal.runtime.stream.Connection;
+import io.membership.internal.runtime.stream.Permit;
+import io.membership.internal.runtime.stream.StreamEngine;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
@@ -49,7 +51,7 @@ final class NettyTransport implements Transport {
 
 	private final Set<Channel> inboundChannels = new HashSet<>();
 
-	private final Set<OutboundStream> outboundStreams = new HashSet<>();
+	private final StreamEngine streams;
 
 	private final InetSocketAddress address;
 
@@ -59,13 +61,9 @@ final class NettyTransport implements Transport {
 
 	private final PacketOutput packetOutput;
 
-	private final AtomicBoolean started = new AtomicBoolean();
-
 	private final AtomicBoolean closing = new AtomicBoolean();
 
 	private final CompletableFuture<Void> closeFuture = new CompletableFuture<>();
-
-	private volatile @Nullable TransportHandler handler;
 
 	/**
 	 * Binds the sockets. Called on any thread but the loop.
@@ -81,8 +79,8 @@ final class NettyTransport implements Transport {
 		this.connector = new Connector(loop, sockets::clientChannelFactory, this.tls,
 				options.packetProtocol() == PacketProtocol.TCP);
 		this.receiver = new PacketReceiver(boundary, this.runtime.blockingExecutor());
-		StreamLimits limits = new StreamLimits(options.maxInboundStreams(), options.maxInboundStreamsPerAddress());
-		this.acceptor = new StreamAcceptor(limits, boundary, this.runtime.timers());
+		this.streams = new StreamEngine(options, this.runtime, boundary, this.streamContext.budget(), this::connect);
+		this.acceptor = new StreamAcceptor(this.streams, this.runtime.timers());
 		ChannelHandler accepted = new ChannelInitializer<>() {
 			@Override
 			protected void initChannel(Channel stream) {
@@ -122,10 +120,7 @@ final class NettyTransport implements Transport {
 
 	@Override
 	public void start(TransportHandler handler) {
-		if (!this.started.compareAndSet(false, true)) {
-			throw new IllegalStateException("the transport has been started already");
-		}
-		this.handler = handler;
+		this.streams.start(handler);
 		this.runtime.execute(() -> {
 			this.streamContext.boundary().setHandler(handler);
 			this.receiver.setHandler(handler);
@@ -136,15 +131,18 @@ final class NettyTransport implements Transport {
 	private void initInboundChannel(Channel stream) {
 		this.inboundChannels.add(stream);
 		stream.closeFuture().addListener((future) -> this.inboundChannels.remove(stream));
-		TransportHandler receiver = Objects.requireNonNull(this.handler, "the transport has not been started");
+		Permit permit = this.acceptor.permitOf(stream);
 		this.tls.secureInbound(stream);
 		if (this.streamContext.options().packetProtocol() == PacketProtocol.TCP) {
 			PacketFrameDecoder decoder = new PacketFrameDecoder();
 			stream.pipeline()
-				.addLast(decoder, new FramedConnection(stream, decoder, this.streamContext, receiver, this.acceptor));
+				.addLast(decoder, new FramedConnection(stream, decoder, this.streamContext, this.streams, permit));
 		}
 		else {
-			stream.pipeline().addLast(new InboundStream(stream, this.streamContext, receiver, this.acceptor));
+			InetSocketAddress from = AddressFamilies.normalize((InetSocketAddress) stream.remoteAddress());
+			NettyConnection connection = new NettyConnection(from);
+			this.streams.accept(connection, from, permit);
+			stream.pipeline().addLast(connection);
 		}
 	}
 
@@ -162,33 +160,25 @@ final class NettyTransport implements Transport {
 
 	@Override
 	public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
-		openStream(to, frame, timeout, null, callback);
+		this.streams.sendFrame(to, frame, timeout, callback);
 	}
 
 	@Override
 	public void exchange(InetSocketAddress to, byte[] request, Duration timeout, ExchangeCallback callback) {
-		if (this.handler == null) {
-			throw new IllegalStateException("the transport has not been started");
-		}
-		openStream(to, request, timeout, this.handler.replyScanner(), callback);
+		this.streams.exchange(to, request, timeout, callback);
 	}
 
-	private void openStream(InetSocketAddress to, byte[] request, Duration timeout, @Nullable FrameScanner replyScanner,
-			ExchangeCallback callback) {
-		if (this.runtime.isClosed()) {
-			return;
-		}
-		OutboundStream stream = new OutboundStream(this.streamContext, to, request, timeout, replyScanner, callback,
-				this::onStreamEnded);
-		this.outboundStreams.add(stream);
-		this.runtime.execute(() -> stream.connect(this.connector));
+	@Override
+	public void sendOnLink(String member, InetSocketAddress to, LinkTransfer transfer) {
+		this.streams.sendOnLink(member, to, transfer);
 	}
 
-	private void onStreamEnded(OutboundStream stream) {
-		this.outboundStreams.remove(stream);
-		if (stream.hasConnectTimedOut()) {
-			this.packetOutput.onPeerUnreachable(stream.remoteAddress());
-		}
+	private Connection connect(InetSocketAddress to, Connection.Listener listener) {
+		InetSocketAddress peer = AddressFamilies.normalize(to);
+		NettyConnection connection = new NettyConnection(peer);
+		connection.setListener(listener);
+		connection.connect(this.connector, () -> this.packetOutput.onPeerUnreachable(peer));
+		return connection;
 	}
 
 	@Override
@@ -240,7 +230,7 @@ final class NettyTransport implements Transport {
 		this.receiver.setHandler(null);
 		this.streamContext.boundary().setHandler(null);
 		this.runtime.timers().close();
-		List.copyOf(this.outboundStreams).forEach(OutboundStream::abort);
+		this.streams.close();
 		this.packetOutput.close();
 		List<CompletableFuture<Void>> closing = new ArrayList<>();
 		List.copyOf(this.inboundChannels).forEach((stream) -> closing.add(closeChannel(stream)));
@@ -263,7 +253,7 @@ final class NettyTransport implements Transport {
 
 	private static CompletableFuture<Void> closeChannel(Channel channel) {
 		CompletableFuture<Void> closed = new CompletableFuture<>();
-		InboundStream.closeOnShutdown(channel).addListener((future) -> closed.complete(null));
+		NettyConnection.closeOnShutdown(channel).addListener((future) -> closed.complete(null));
 		return closed;
 	}
 

@@ -49,6 +49,8 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 
 	private static final long CLOSE_TIMEOUT_SECONDS = 5;
 
+	private static final long HALF_MILLISECOND_NANOS = 500_000;
+
 	private static final TransportFactory SHARED = new SharedTransportFactory(NettyTransportFactory::new);
 
 	private final Sockets sockets;
@@ -204,6 +206,17 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 
 		FailureReportingLoop(IoEventLoopGroup parent, Executor thread, IoHandlerFactory handler) {
 			super(parent, thread, handler);
+		}
+
+		/**
+		 * NIO rounds its timeout to the nearest millisecond, and polls in a busy loop if
+		 * that is zero. Makes it round up.
+		 */
+		@Override
+		protected long delayNanos(long currentTimeNanos) {
+			long delay = super.delayNanos(currentTimeNanos);
+			boolean rounded = NettyTransportFactory.this.sockets == Sockets.NIO;
+			return (rounded && delay > 0 && delay < Long.MAX_VALUE / 2) ? delay + HALF_MILLISECOND_NANOS : delay;
 		}
 
 		@Override

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import io.membership.Addresses;
 import io.membership.internal.runtime.Transport.FailureCallback;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.stream.ByteBudget;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;

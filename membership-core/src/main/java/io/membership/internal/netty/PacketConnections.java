@@ -10,6 +10,7 @@ import java.util.Map;
 
 import io.membership.Addresses;
 import io.membership.internal.runtime.Transport.FailureCallback;
+import io.membership.internal.runtime.stream.ByteBudget;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,6 +4,7 @@ import java.nio.ByteOrder;
 
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.stream.ForeignProtocols;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
@@ -38,8 +39,8 @@ final class PacketFrameDecoder extends LengthFieldBasedFrameDecoder {
 	protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf in) throws Exception {
 		if (!this.firstBytesChecked && in.readableBytes() >= PacketFrames.LENGTH_BYTES) {
 			this.firstBytesChecked = true;
-			if (StreamTls.startsWithTlsRecord(in)) {
-				throw StreamTls.unexpectedTlsException();
+			if (ForeignProtocols.isTls(in.nioBuffer())) {
+				throw ForeignProtocols.unexpectedTls();
 			}
 			if (in.getUnsignedIntLE(in.readerIndex()) > PacketFrames.MAX_BYTES) {
 				throw new FrameRefusedException(TransportDrop.VERSION_INVALID,

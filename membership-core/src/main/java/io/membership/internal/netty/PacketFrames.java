@@ -174,16 +174,6 @@ final class PacketFrames {
 	}
 
 	/**
-	 * Returns whether bytes start a frame. No memberlist message looks like one.
-	 */
-	static boolean isFrame(ByteBuf start) {
-		int version = start.readerIndex() + LENGTH_BYTES;
-		return start.readableBytes() >= LENGTH_BYTES + 3
-				&& start.getByte(version) == (VERSION_FIELD << 3 | LENGTH_DELIMITED)
-				&& start.getByte(version + 1) == VERSION.length && start.getByte(version + 2) == VERSION[0];
-	}
-
-	/**
 	 * The content of a frame.
 	 *
 	 * @param isStream whether an ordinary stream follows on the connection

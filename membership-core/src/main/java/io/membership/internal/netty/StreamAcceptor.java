@@ -1,17 +1,17 @@
 package io.membership.internal.netty;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.stream.Permit;
+import io.membership.internal.runtime.stream.StreamEngine;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,27 +29,16 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 
 	private static final Logger logger = LoggerFactory.getLogger(StreamAcceptor.class);
 
-	/** Connections that carry packets or watch for a process exit. */
-	private static final int MAX_PERSISTENT_CONNECTIONS = 8192;
-
-	static final int MAX_PERSISTENT_CONNECTIONS_PER_ADDRESS = 1024;
-
-	private final StreamLimits limits;
-
-	private final StreamLimits persistentLimits = new StreamLimits(MAX_PERSISTENT_CONNECTIONS,
-			MAX_PERSISTENT_CONNECTIONS_PER_ADDRESS);
+	private final StreamEngine streams;
 
 	private final Map<Channel, Permit> permitsByChannel = new HashMap<>();
-
-	private final ErrorBoundary boundary;
 
 	private final TimerQueue timers;
 
 	private long backoffNanos;
 
-	StreamAcceptor(StreamLimits limits, ErrorBoundary boundary, TimerQueue timers) {
-		this.limits = limits;
-		this.boundary = boundary;
+	StreamAcceptor(StreamEngine streams, TimerQueue timers) {
+		this.streams = streams;
 		this.timers = timers;
 	}
 
@@ -63,13 +52,11 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 			stream.unsafe().closeForcibly();
 			return;
 		}
-		InetAddress from = AddressFamilies.normalize(remote).getAddress();
-		if (!this.limits.tryAcquire(from)) {
-			this.boundary.reportDrop(TransportDrop.STREAM_LIMIT, AddressFamilies.normalize(remote));
+		Permit permit = this.streams.tryAdmit(AddressFamilies.normalize(remote));
+		if (permit == null) {
 			stream.unsafe().closeForcibly();
 			return;
 		}
-		Permit permit = new Permit(from, this.limits);
 		this.permitsByChannel.put(stream, permit);
 		stream.closeFuture().addListener((closed) -> {
 			this.permitsByChannel.remove(stream);
@@ -78,36 +65,9 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 		context.fireChannelRead(stream);
 	}
 
-	/**
-	 * Moves a long-lived connection from the limit for streams to the limit for
-	 * persistent connections.
-	 * @return whether the limit for persistent connections allows it
-	 */
-	boolean tryMakePersistent(Channel connection) {
-		Permit permit = this.permitsByChannel.get(connection);
-		if (permit == null) {
-			// The connection has been closed, and no longer counts against a limit.
-			return true;
-		}
-		if (!this.persistentLimits.tryAcquire(permit.address)) {
-			return false;
-		}
-		permit.limits.release(permit.address);
-		permit.limits = this.persistentLimits;
-		return true;
-	}
-
-	/**
-	 * Keeps counting a connection against its limit, even after it has been closed.
-	 * @return its permit, which the caller must release; {@code null} if it is closed
-	 * already
-	 */
-	@Nullable Permit retainPermit(Channel connection) {
-		Permit permit = this.permitsByChannel.get(connection);
-		if (permit != null) {
-			permit.references++;
-		}
-		return permit;
+	/** Returns the permit of a connection that has just been accepted. */
+	Permit permitOf(Channel connection) {
+		return Objects.requireNonNull(this.permitsByChannel.get(connection));
 	}
 
 	@Override
@@ -120,28 +80,6 @@ final class StreamAcceptor extends ChannelInboundHandlerAdapter {
 		// while scheduling would stop this socket from ever accepting again.
 		this.timers.schedule(this.backoffNanos, () -> context.channel().config().setAutoRead(true));
 		context.channel().config().setAutoRead(false);
-	}
-
-	/** A connection's place within a limit, which its socket and its request share. */
-	static final class Permit {
-
-		private final InetAddress address;
-
-		private StreamLimits limits;
-
-		private int references = 1;
-
-		private Permit(InetAddress address, StreamLimits limits) {
-			this.address = address;
-			this.limits = limits;
-		}
-
-		void release() {
-			if (--this.references == 0) {
-				this.limits.release(this.address);
-			}
-		}
-
 	}
 
 }

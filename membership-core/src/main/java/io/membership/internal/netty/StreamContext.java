@@ -1,17 +1,13 @@
 package io.membership.internal.netty;
 
-import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.runtime.stream.ByteBudget;
 
-/** State shared by the streams of one member. */
+/** State shared by the connections of one member. */
 record StreamContext(TransportOptions options, LoopRuntime runtime, ErrorBoundary boundary, ByteBudget budget) {
 
 	TimerQueue timers() {
 		return runtime().timers();
-	}
-
-	FrameBuffer newBuffer(FrameScanner scanner) {
-		return new FrameBuffer(scanner, budget(), options().maxFrameBytes());
 	}
 
 }

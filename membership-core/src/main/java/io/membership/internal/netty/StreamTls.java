@@ -7,10 +7,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 import io.membership.TlsEngines;
-import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.LimitedExecutor;
-import io.membership.internal.runtime.TransportDrop;
-import io.netty.buffer.ByteBuf;
+import io.membership.internal.runtime.stream.ByteBudget;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
@@ -26,13 +24,6 @@ import org.jspecify.annotations.Nullable;
  * calls.
  */
 final class StreamTls {
-
-	/** The types of the records that begin and refuse a handshake. */
-	private static final int HANDSHAKE_RECORD_TYPE = 22;
-
-	private static final int ALERT_RECORD_TYPE = 21;
-
-	private static final int MAJOR_VERSION = 3;
 
 	/**
 	 * Names the handler in a pipeline. A search by its class would fail in an application
@@ -162,23 +153,6 @@ final class StreamTls {
 		ChannelPromise done = stream.newPromise();
 		((SslHandler) handler).closeOutbound().addListener((closed) -> socket.shutdownOutput(done));
 		return done;
-	}
-
-	static FrameRefusedException unexpectedTlsException() {
-		return new FrameRefusedException(TransportDrop.UNEXPECTED_ENCRYPTION,
-				"the peer speaks TLS, but this member does not");
-	}
-
-	/**
-	 * Returns whether bytes start a TLS record. No memberlist message looks like one.
-	 */
-	static boolean startsWithTlsRecord(ByteBuf start) {
-		if (start.readableBytes() < 2) {
-			return false;
-		}
-		int type = start.getUnsignedByte(start.readerIndex());
-		return (type == HANDSHAKE_RECORD_TYPE || type == ALERT_RECORD_TYPE)
-				&& start.getByte(start.readerIndex() + 1) == MAJOR_VERSION;
 	}
 
 	/** Keeps Netty from logging warnings for each handshake that a peer abandons. */

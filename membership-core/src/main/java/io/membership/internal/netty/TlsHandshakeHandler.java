@@ -17,6 +17,8 @@ import io.membership.Addresses;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.stream.ByteBudget;
+import io.membership.internal.runtime.stream.ForeignProtocols;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -181,7 +183,7 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 		ByteBuf read = (ByteBuf) message;
 		if (!this.firstBytesChecked) {
 			this.firstBytesChecked = true;
-			this.peerSentHttp = FrameBuffer.isHttp(read);
+			this.peerSentHttp = ForeignProtocols.isHttp(read.nioBuffer());
 		}
 		// There can be earlier input, because epoll reads a socket to its end once the
 		// peer has closed it, even if auto-read is off.
@@ -312,7 +314,7 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 		if (cause instanceof SSLException failure && Failures.isTransportFailure(failure)) {
 			return Failures.connectionBroken(this.peer, cause);
 		}
-		return this.peerSentHttp ? Failures.unexpectedHttp() : Failures.tlsHandshakeFailed(this.peer, cause);
+		return this.peerSentHttp ? ForeignProtocols.unexpectedHttp() : Failures.tlsHandshakeFailed(this.peer, cause);
 	}
 
 	@Override

@@ -58,7 +58,8 @@ public final class MemoryBudget {
 		/**
 		 * Messages on streams. The limit applies twice: to those that are still arriving,
 		 * and separately to those that are being handled. Input that waits for a TLS
-		 * handshake, and unsent packets over TCP, each have the same limit.
+		 * handshake, unsent packets over TCP, and both directions of the links each have
+		 * the same limit.
 		 */
 		STREAMS(20),
 		/**

@@ -7,13 +7,14 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries whole packets (UDP) and whole stream frames (TCP, one request and at most one
- * reply a connection). A transport is bound when it is created and delivers nothing until
- * {@link #start} is called. It owns the event loop of the member.
+ * Carries whole packets (UDP), whole stream frames (TCP, one request and at most one
+ * reply a connection), and large packets on links (TCP, kept open). A transport is bound
+ * when it is created and delivers nothing until {@link #start} is called. It owns the
+ * event loop of the member.
  * <p>
- * {@link #sendPacket}, {@link #sendFrame} and {@link #exchange} must be called on the
- * event loop, and every callback runs on the event loop. Byte arrays passed to either
- * side belong to the receiver and are not changed afterwards.
+ * {@link #sendPacket}, {@link #sendFrame}, {@link #exchange} and {@link #sendOnLink} must
+ * be called on the event loop, and every callback runs on the event loop. Byte arrays
+ * passed to either side belong to the receiver and are not changed afterwards.
  */
 public interface Transport {
 
@@ -77,6 +78,15 @@ public interface Transport {
 	void exchange(InetSocketAddress to, byte[] request, Duration timeout, ExchangeCallback callback);
 
 	/**
+	 * Queues a packet of any size for the link to a member, which opens on first use and
+	 * closes when it is idle. Packets keep their order while the link lasts.
+	 * @param member the name of the member
+	 * @param to its address
+	 * @param transfer called later, never from within this method
+	 */
+	void sendOnLink(String member, InetSocketAddress to, LinkTransfer transfer);
+
+	/**
 	 * Runs the tasks that were queued before this call, and then closes the sockets and
 	 * stops the event loop of this member. After a {@linkplain NodeRuntime#failure()
 	 * failure}, those tasks may be dropped. Nothing is delivered and no callback is
@@ -92,6 +102,23 @@ public interface Transport {
 
 		/** The packet could not be written. */
 		void failed(Throwable cause);
+
+	}
+
+	/** A packet that waits for its turn on a link. */
+	interface LinkTransfer extends FailureCallback {
+
+		/** Returns the short packet that opens a link, and shows that it has the key. */
+		byte[] greeting();
+
+		/**
+		 * Called at most once, when its turn has come.
+		 * @return the packet, or {@code null} to withdraw it
+		 */
+		byte @Nullable [] packet();
+
+		/** The handler of the peer has accepted the packet. */
+		void acknowledged();
 
 	}
 

@@ -19,6 +19,16 @@ public interface TransportHandler {
 	void onPacket(InetSocketAddress from, byte[] packet);
 
 	/**
+	 * Called when a packet has arrived on a link.
+	 * @param from the sender's socket address, whose port is not the one it listens on
+	 * @param packet the whole packet, owned by the handler
+	 * @return whether it is authentic and was handled; otherwise the link is reset
+	 */
+	default boolean onLinkPacket(InetSocketAddress from, byte[] packet) {
+		return false;
+	}
+
+	/**
 	 * Called when a whole request frame has arrived on an inbound stream.
 	 * @param from the sender's socket address
 	 * @param frame the whole frame, owned by the handler
@@ -58,6 +68,11 @@ public interface TransportHandler {
 
 		/** Closes the stream without a reply. */
 		void close();
+
+		/** Resets the stream, because the peer takes an orderly close for delivery. */
+		default void abort() {
+			close();
+		}
 
 		/**
 		 * Writes the reply frame and keeps the stream open, without a timeout, until

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param maxInboundStreamsPerAddress the same, for one remote IP address
  * @param inboundByteBudget bytes of received frames and outgoing replies that may be
  * buffered at the same time over all streams; a stream that would exceed it is closed.
- * Applies separately to input that waits for TLS handshakes, and to unsent packets over
- * TCP
+ * Applies separately to input that waits for TLS handshakes, to unsent packets over TCP,
+ * and to each direction of the links
  * @param udpReceiveBufferBytes requested size of the socket's receive buffer; halved
  * until the operating system accepts it
  * @param tls protects the streams by TLS; {@code null} for plain TCP. Requires packets

@@ -258,19 +258,19 @@ public sealed interface Message {
 		 */
 		public enum Kind {
 
-			/** Reliable topics: a segment of a stream. Packets only. */
+			/** Reliable topics: a segment of a stream. */
 			SEGMENT,
 
-			/** Reliable topics: the status of a receiver. Packets only. */
+			/** Reliable topics: the status of a receiver. */
 			STATUS,
 
-			/** Anti-entropy of a state channel. Streams only. */
+			/** Anti-entropy of a state channel. Streams and links only. */
 			CHANNEL,
 
 			/** Opens a connection for socket-based failure detection. Streams only. */
 			WATCH,
 
-			/** Names the recipient of the messages that follow it. Packets only. */
+			/** Names the recipient of the messages that follow it. Not on streams. */
 			RECIPIENT
 
 		}

@@ -87,6 +87,15 @@ public final class PacketCodec {
 	}
 
 	/**
+	 * Encodes one message into a packet for a link. TCP needs no CRC, and compression
+	 * would cost more than it saves.
+	 * @param message the encoded message: type byte and body
+	 */
+	public byte[] encodeForLink(byte[] message) {
+		return addOuterLayers(message, false);
+	}
+
+	/**
 	 * Decodes a packet. Never throws because of its content: reports unusable parts as
 	 * dropped, and still delivers the messages around them.
 	 * @param packet the whole datagram

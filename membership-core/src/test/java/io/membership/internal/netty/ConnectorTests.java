@@ -6,6 +6,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
+import io.membership.internal.runtime.stream.ByteBudget;
 import io.membership.testing.Eventually;
 import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelException;

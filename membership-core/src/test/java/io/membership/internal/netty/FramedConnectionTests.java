@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.membership.PacketProtocol;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.runtime.stream.ByteBudget;
 import io.membership.testing.PrivateFields;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

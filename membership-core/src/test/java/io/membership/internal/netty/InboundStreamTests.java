@@ -105,7 +105,7 @@ class InboundStreamTests extends AllSockets {
 			assertThat(socket.getInputStream().read()).isEqualTo(-1);
 		}
 		node.onLoop(() -> reply.get().close());
-		assertThat(reply.get()).extracting("channel", "buffer").containsOnlyNulls();
+		assertThat(reply.get()).extracting("connection", "buffer").containsOnlyNulls();
 		assertThat(node.drops).isEmpty();
 	}
 

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.runtime.stream.ByteBudget;
 import io.membership.testing.Eventually;
 import io.membership.testing.PrivateFields;
 import io.netty.buffer.ByteBuf;
@@ -145,7 +146,7 @@ final class InspectedTransport implements TransportFactory, AutoCloseable {
 	}
 
 	int streamPermits() {
-		return onLoop(() -> (int) field("acceptor", "limits", "total"));
+		return onLoop(() -> (int) field("streams", "limits", "total"));
 	}
 
 	int sizeOf(String... collection) {
@@ -169,8 +170,9 @@ final class InspectedTransport implements TransportFactory, AutoCloseable {
 	void awaitEverythingReturned() {
 		eventually(() -> {
 			assertThat(streamBytes()).as("bytes of streams").isZero();
+			assertThat(usedBytes("streams", "linkBudget")).as("bytes of links").isZero();
 			assertThat(streamPermits()).as("streams").isZero();
-			assertThat(onLoop(() -> field("acceptor", "persistentLimits", "total"))).as("connections").isEqualTo(0);
+			assertThat(onLoop(() -> field("streams", "persistentLimits", "total"))).as("connections").isEqualTo(0);
 			assertThat(handshakeBufferBytes()).as("buffers of handshakes").isZero();
 			assertThat(handshakePermits()).as("permits of handshakes").isZero();
 			assertThat(sizeOf("tls", "inboundLimiter", "waiting")).as("waiting handshakes").isZero();

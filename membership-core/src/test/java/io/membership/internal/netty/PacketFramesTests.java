@@ -6,6 +6,7 @@ import java.util.HexFormat;
 
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.stream.ForeignProtocols;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -47,7 +48,7 @@ class PacketFramesTests {
 	void aStreamBeginsWithTheSameBytesAsInAlertmanager() throws FrameRefusedException {
 		ByteBuf frame = PacketFrames.encodeStreamHeader();
 		assertThat(hex(frame)).isEqualTo("08000000" + VERSION);
-		assertThat(PacketFrames.isFrame(frame)).isTrue();
+		assertThat(ForeignProtocols.isPacketFrame(frame.nioBuffer())).isTrue();
 		assertThat(PacketFrames.read(frame.skipBytes(4)).isStream()).isTrue();
 	}
 

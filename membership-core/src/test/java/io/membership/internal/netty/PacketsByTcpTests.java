@@ -14,6 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.membership.PacketProtocol;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.stream.StreamEngine;
 import io.membership.testing.Eventually;
 import io.membership.testing.TestCertificates;
 import io.netty.buffer.ByteBuf;
@@ -218,7 +219,7 @@ class PacketsByTcpTests extends AllSockets {
 	void badConnectionsDoNotCrowdOutOthers() throws IOException {
 		TestNode b = node(false);
 		byte[] frames = bytes(Unpooled.buffer().writeIntLE(1).writeByte(7).writeBytes(packet()));
-		for (int i = 0; i < StreamAcceptor.MAX_PERSISTENT_CONNECTIONS_PER_ADDRESS + 5; i++) {
+		for (int i = 0; i < StreamEngine.MAX_PERSISTENT_CONNECTIONS_PER_ADDRESS + 5; i++) {
 			try (Socket bad = b.connect()) {
 				bad.getOutputStream().write(frames);
 				assertThat(bad.getInputStream().read()).isEqualTo(-1);

@@ -5,6 +5,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import ch.qos.logback.classic.Level;
 import io.membership.Addresses;
+import io.membership.PacketProtocol;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
@@ -37,6 +40,7 @@ import io.membership.simulation.Simulation;
 import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Ports;
 import io.membership.testing.RecordedLog;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -238,6 +242,72 @@ class RuntimeContractTests {
 		assertThat(finish(restarted)).isTrue();
 		finish(cluster.publish("after", new byte[0], false));
 		expect(() -> assertThat(this.ran).containsExactly("before", "after"));
+	}
+
+	@Test
+	void unansweredRequestsCountAgainstTheBudgetAndTheExcessIsReset() throws IOException {
+		TestNode client = startNode();
+		TestNode server = startNodeWithBudget(1_000_000);
+		server.onFrame = (frame, reply) -> this.ran.add("request");
+		List<Outcome> outcomes = new ArrayList<>();
+		for (int i = 0; i < 5; i++) {
+			Outcome outcome = new Outcome(client.transport);
+			outcomes.add(outcome);
+			onLoop(client.transport.runtime(), () -> client.transport.sendFrame(server.address(),
+					TestFrames.frame(400_000), TestNode.TIMEOUT, outcome));
+			expect(() -> assertThat(this.ran.size() + server.drops.size()).isEqualTo(outcomes.size()));
+		}
+		assertThat(this.ran).hasSize(2);
+		assertThat(server.drops).containsOnly(TransportDrop.BYTE_BUDGET);
+		expect(() -> assertThat(outcomes).filteredOn(Outcome::isSettled).hasSize(3));
+		assertThat(outcomes.subList(2, 5)).allMatch((outcome) -> outcome.failure() instanceof SocketException);
+	}
+
+	@Test
+	void aLinkCarriesMoreThanTheBudgetsAndSkipsWhatIsWithdrawn() throws IOException {
+		TestNode sender = startNodeWithBudget(100_000);
+		TestNode receiver = startNodeWithBudget(1_000_000);
+		LinkOutcome withdrawn = sendOnLink(sender, receiver.address(), null);
+		List<LinkOutcome> outcomes = Stream.generate(() -> sendOnLink(sender, receiver.address(), new byte[400_000]))
+			.limit(5)
+			.toList();
+		expect(() -> assertThat(outcomes).allMatch((each) -> each.results.equals(List.of("acknowledged"))));
+		assertThat(withdrawn.results).isEmpty();
+		assertThat(receiver.linkPackets).extracting(TestNode.Packet::from)
+			.hasSize(6)
+			.containsOnly(receiver.linkPackets.get(0).from());
+	}
+
+	@Test
+	void aPacketThatIsRefusedFailsAndTheNextOneOpensANewLink() throws IOException {
+		TestNode sender = startNode();
+		TestNode receiver = startNodeWithBudget(100_000);
+		for (byte[] packet : List.of(new byte[1], new byte[2_000_000])) {
+			LinkOutcome refused = sendOnLink(sender, receiver.address(), packet);
+			expect(() -> assertThat(refused.results).singleElement().isNotEqualTo("acknowledged"));
+			LinkOutcome next = sendOnLink(sender, receiver.address(), new byte[10]);
+			expect(() -> assertThat(next.results).containsExactly("acknowledged"));
+		}
+		assertThat(receiver.drops).containsExactly(TransportDrop.BYTE_BUDGET);
+	}
+
+	@Test
+	void aLinkToAClosedPortFailsItsPacketsWithoutEncodingThem() throws IOException {
+		LinkOutcome outcome = sendOnLink(startNode(), nextAddress(), new byte[10]);
+		expect(() -> assertThat(outcome.results).containsExactly("ConnectException"));
+		assertThat(outcome.pulled).isFalse();
+	}
+
+	private LinkOutcome sendOnLink(TestNode from, InetSocketAddress to, byte @Nullable [] packet) {
+		LinkOutcome outcome = new LinkOutcome(packet);
+		from.transport.runtime().execute(() -> from.transport.sendOnLink("peer", to, outcome));
+		return outcome;
+	}
+
+	private TestNode startNodeWithBudget(int bytes) throws IOException {
+		return new TestNode(this::bind, new TransportOptions(nextAddress(), TestNode.TIMEOUT,
+				TransportOptions.DEFAULT_MAX_FRAME_BYTES, 10, 10, bytes, 65536, null, PacketProtocol.UDP))
+			.start();
 	}
 
 	private PendingQuery openQuery(Cluster cluster) {

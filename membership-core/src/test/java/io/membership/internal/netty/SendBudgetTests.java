@@ -6,6 +6,7 @@ import java.util.Map;
 
 import io.membership.PacketProtocol;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.runtime.stream.ByteBudget;
 import io.membership.testing.PrivateFields;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

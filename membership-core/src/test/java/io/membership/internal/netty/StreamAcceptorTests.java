@@ -3,6 +3,8 @@ package io.membership.internal.netty;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
+import io.membership.internal.runtime.stream.ByteBudget;
+import io.membership.internal.runtime.stream.StreamEngine;
 import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,10 +20,14 @@ class StreamAcceptorTests {
 
 	private final TimerQueue timers = new TimerQueue(this.server.eventLoop(), this.boundary);
 
+	private final StreamEngine streams = new StreamEngine(TestNode.options(),
+			new LoopRuntime(this.server.eventLoop(), Runnable::run, this.boundary), this.boundary, new ByteBudget(1),
+			(to, listener) -> new NettyConnection(to));
+
 	@Test
 	@Tag("slow")
 	void acceptErrorsBackOffForUpToOneSecond() {
-		this.server.pipeline().addLast(new StreamAcceptor(new StreamLimits(9, 9), this.boundary, this.timers));
+		this.server.pipeline().addLast(new StreamAcceptor(this.streams, this.timers));
 		for (long pause : new long[] { 5, 10, 20, 40, 80, 160, 320, 640, 1000, 1000 }) {
 			long nanos = TimeUnit.MILLISECONDS.toNanos(pause);
 			long start = System.nanoTime();
@@ -35,7 +41,7 @@ class StreamAcceptorTests {
 
 	@Test
 	void acceptingDoesNotResumeAfterTheTransportCloses() {
-		this.server.pipeline().addLast(new StreamAcceptor(new StreamLimits(9, 9), this.boundary, this.timers));
+		this.server.pipeline().addLast(new StreamAcceptor(this.streams, this.timers));
 		this.server.pipeline().fireExceptionCaught(new IOException("Too many open files"));
 		this.timers.close();
 		long later = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(100);

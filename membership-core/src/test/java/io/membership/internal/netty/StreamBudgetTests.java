@@ -2,6 +2,7 @@ package io.membership.internal.netty;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -19,6 +20,8 @@ import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.runtime.stream.Permit;
+import io.membership.internal.runtime.stream.StreamEngine;
 import io.membership.testing.Eventually;
 import io.membership.testing.PrivateFields;
 import io.netty.buffer.Unpooled;
@@ -67,7 +70,8 @@ class StreamBudgetTests extends AllSockets {
 		start(PacketProtocol.UDP);
 		Socket peer = this.transport.send(Arrays.copyOf(FRAME, 10));
 		eventually(() -> assertThat(this.transport.streamBytes()).isPositive());
-		end(peer, ending, this.transport.awaitInboundChannel().pipeline().get(InboundStream.class), "timeoutTimer");
+		end(peer, ending, PrivateFields.get(this.transport.awaitInboundChannel().pipeline().get(NettyConnection.class),
+				"listener"), "timeoutTimer");
 		awaitEverythingReturned();
 	}
 
@@ -260,7 +264,8 @@ class StreamBudgetTests extends AllSockets {
 				}));
 		assertThat(result(first, "the reply")).isEqualTo(FRAME);
 		read(this.transport.onLoop(() -> (Channel) PrivateFields
-			.get(((Collection<?>) field("outboundStreams")).iterator().next(), "channel")), FRAME);
+			.get(((Collection<?>) field("streams", "outboundStreams")).iterator().next(), "connection", "channel")),
+				FRAME);
 		assertThat(this.transport.streamBytes()).isZero();
 	}
 
@@ -301,9 +306,14 @@ class StreamBudgetTests extends AllSockets {
 	}
 
 	private int takePersistentPermits(InetAddress address) {
-		StreamLimits limits = (StreamLimits) field("acceptor", "persistentLimits");
-		return this.transport
-			.onLoop(() -> (int) IntStream.range(0, 2000).filter((i) -> limits.tryAcquire(address)).count());
+		return this.transport.onLoop(() -> (int) IntStream.range(0, 2000).filter((i) -> {
+			Permit permit = ((StreamEngine) field("streams")).tryAdmit(new InetSocketAddress(address, 1));
+			boolean persistent = permit.tryMakePersistent();
+			if (!persistent) {
+				permit.release();
+			}
+			return persistent;
+		}).count());
 	}
 
 	private void awaitEverythingReturned() {
@@ -316,8 +326,8 @@ class StreamBudgetTests extends AllSockets {
 			.as("active timers")
 			.isZero());
 		assertThat(this.transport.inboundChannels()).isEmpty();
-		assertThat(List.of(field("acceptor", "permitsByChannel"), field("acceptor", "limits", "countByAddress"),
-				field("acceptor", "persistentLimits", "countByAddress")))
+		assertThat(List.of(field("acceptor", "permitsByChannel"), field("streams", "limits", "countByAddress"),
+				field("streams", "persistentLimits", "countByAddress")))
 			.containsOnly(Map.of());
 	}
 

@@ -8,21 +8,21 @@ import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.wire.WireDrop;
 
 /** Frames for tests of the transport: four bytes that say how many bytes follow. */
-final class TestFrames {
+public final class TestFrames {
 
-	static final int HEADER = 4;
+	public static final int HEADER = 4;
 
 	/** A declared length that no limit of the tests allows. */
-	static final int DECLARED_LIMIT = 64 * 1024 * 1024;
+	public static final int DECLARED_LIMIT = 64 * 1024 * 1024;
 
 	private TestFrames() {
 	}
 
-	static byte[] frame(byte[] payload) {
+	public static byte[] frame(byte[] payload) {
 		return ByteBuffer.allocate(HEADER + payload.length).putInt(payload.length).put(payload).array();
 	}
 
-	static byte[] frame(int payloadBytes) {
+	public static byte[] frame(int payloadBytes) {
 		byte[] payload = new byte[payloadBytes];
 		for (int i = 0; i < payloadBytes; i++) {
 			payload[i] = (byte) (i * 31);
@@ -30,11 +30,11 @@ final class TestFrames {
 		return frame(payload);
 	}
 
-	static byte[] header(int declared) {
+	public static byte[] header(int declared) {
 		return ByteBuffer.allocate(HEADER).putInt(declared).array();
 	}
 
-	static FrameScanner scanner() {
+	public static FrameScanner scanner() {
 		return (buffer, length) -> {
 			if (length < HEADER) {
 				return FrameScanner.NEED_MORE;

@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,6 +35,8 @@ final class TestNode implements TransportHandler, AutoCloseable {
 	final Transport transport;
 
 	final List<Packet> packets = new CopyOnWriteArrayList<>();
+
+	final List<Packet> linkPackets = new CopyOnWriteArrayList<>();
 
 	final List<Frame> frames = new CopyOnWriteArrayList<>();
 
@@ -115,6 +118,13 @@ final class TestNode implements TransportHandler, AutoCloseable {
 		Packet packet = new Packet(from, bytes, this.transport.runtime().inEventLoop());
 		this.packets.add(packet);
 		this.onPacket.accept(packet);
+	}
+
+	/** Refuses a packet of one zero, as if it could not be decrypted. */
+	@Override
+	public boolean onLinkPacket(InetSocketAddress from, byte[] bytes) {
+		this.linkPackets.add(new Packet(from, bytes, this.transport.runtime().inEventLoop()));
+		return !Arrays.equals(bytes, new byte[1]);
 	}
 
 	@Override

@@ -225,7 +225,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 		await("the requests").until(() -> replies.size() == 5);
 		this.transport.holdTasks();
 		replies.forEach((reply) -> reply.send(TestFrames.frame(1)));
-		await("the replies").until(() -> this.transport.sizeOf("outboundStreams") == 0);
+		await("the replies").until(() -> this.transport.sizeOf("streams", "outboundStreams") == 0);
 		eventually(() -> assertThat(this.transport.heldTasks()).isEqualTo(4));
 	}
 
@@ -245,7 +245,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 		for (int i = 0; i < 3; i++) {
 			replies.get(i).send(HostileInput.undecryptableFrame(FRAME_BYTES));
 			int open = 2 - i;
-			await("the reply").until(() -> this.transport.sizeOf("outboundStreams") == open);
+			await("the reply").until(() -> this.transport.sizeOf("streams", "outboundStreams") == open);
 		}
 		assertThat(this.transport.streamBytes()).isEqualTo(2 * FRAME_BYTES);
 		assertThat(drops(TransportDrop.BYTE_BUDGET)).isOne();

@@ -205,7 +205,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 		this.sender = new PacketSender(transport, packetCodec, this.queues, view, metrics,
 				config.gossip().udpBufferSize());
 		this.streams = new Streams(transport, frames, metrics);
-		this.links = new Links(this.context, this.table, this.streams);
+		this.links = new Links(this.context, this.table, transport, packetCodec, this.streams);
 		OpenJoins joins = new OpenJoins(this.context);
 
 		// Build the parts that call the application.

@@ -19,6 +19,11 @@ public record Inbound(Refusals refusals, StreamCodec streamCodec, InboundPackets
 	}
 
 	@Override
+	public boolean onLinkPacket(InetSocketAddress from, byte[] packet) {
+		return this.packets.onLinkPacket(from, packet);
+	}
+
+	@Override
 	public void onFrame(InetSocketAddress from, byte[] frame, FrameReply reply) {
 		this.requests.onFrame(from, frame, reply);
 	}

@@ -32,6 +32,14 @@ record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, 
 		this.codec.decode(packet, new PacketHandler(from));
 	}
 
+	/** Handles a packet from a link, and returns whether it was accepted. */
+	boolean onLinkPacket(InetSocketAddress from, byte[] packet) {
+		this.context.metrics().addBytes(Direction.IN, packet.length);
+		LinkPacketHandler handler = new LinkPacketHandler(from);
+		this.codec.decode(packet, handler);
+		return !handler.refused;
+	}
+
 	private void dispatchMessage(InetSocketAddress from, Message message) {
 		this.reachability.onMessage(message);
 		switch (message.type()) {
@@ -65,6 +73,53 @@ record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, 
 
 	private void recordDrop(InetSocketAddress from, DropReason reason) {
 		this.context.refusals().recordDrop(reason, Addresses.format(from));
+	}
+
+	/** Handles a packet from a link, which carries no probes and no gossip. */
+	private final class LinkPacketHandler implements PacketCodec.PacketSink {
+
+		private final InetSocketAddress from;
+
+		private boolean refused;
+
+		LinkPacketHandler(InetSocketAddress from) {
+			this.from = from;
+		}
+
+		@Override
+		public void onMessage(Message message) {
+			InboundPackets.this.context.metrics().countReceivedMessage(message.type());
+			try {
+				if (message instanceof Message.User user) {
+					InboundPackets.this.delegateDispatcher.deliverUserMessage(user.payload());
+				}
+				else if (Recipient.isOtherThan(InboundPackets.this.context.name(), message)) {
+					onDropped(GossipDrop.WRONG_NODE);
+				}
+				else if (!(message instanceof Message.Extension extension)
+						|| extension.kind() == Message.Extension.Kind.WATCH) {
+					onDropped(WireDrop.UNKNOWN_TYPE);
+				}
+				else if (extension.kind() != Message.Extension.Kind.RECIPIENT) {
+					InboundPackets.this.extension.get().receive(extension);
+				}
+			}
+			catch (WireException ex) {
+				onDropped(ex.reason());
+			}
+			catch (RuntimeException | Error ex) {
+				InboundPackets.this.context.runtime().fail(ex);
+			}
+		}
+
+		@Override
+		public void onDropped(DropReason reason) {
+			this.refused = true;
+			// Identify the peer by its host, because each connection has another source
+			// port.
+			InboundPackets.this.context.refusals().recordDrop(reason, this.from.getAddress().getHostAddress());
+		}
+
 	}
 
 	/** Handles the messages of one packet. */

@@ -102,7 +102,7 @@ final class InboundRequests {
 			}
 			catch (RuntimeException | StackOverflowError | OutOfMemoryError ex) {
 				logger.error("Could not decode the request of another member, or encode the response", ex);
-				this.context.runtime().execute(reply::close);
+				this.context.runtime().execute(reply::abort);
 			}
 		});
 	}
@@ -188,6 +188,9 @@ final class InboundRequests {
 		}
 		else if (refusal.reason() == WireDrop.LABEL_MISMATCH) {
 			reply.send(StreamCodec.encodeLabelRefusal());
+		}
+		else if (refusal.reason() == TransportDrop.BYTE_BUDGET) {
+			reply.abort();
 		}
 		else {
 			reply.close();

@@ -7,15 +7,24 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.wire.CodecSettings;
+import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.Transport.LinkTransfer;
+import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
+import io.membership.internal.wire.PacketCodec;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the messages that are too large for a packet. Confined to the event loop. */
+/**
+ * Sends the messages that are too large for a packet: on a link if the member accepts
+ * links, and otherwise on a stream each, a few at a time, because a member refuses
+ * connections beyond its limit for one address. Confined to the event loop.
+ */
 public final class Links {
 
 	/**
@@ -27,7 +36,7 @@ public final class Links {
 
 		/**
 		 * Called at most once, when its turn has come.
-		 * @return the message, or {@code null} to withdraw it
+		 * @return a user or extension message, or {@code null} to withdraw it
 		 */
 		@Nullable Message message();
 
@@ -38,24 +47,43 @@ public final class Links {
 		/**
 		 * The connection broke, was silent or was refused, possibly before the turn of
 		 * the message. If its turn had come, it may still have arrived.
+		 * @param cause a {@link java.net.SocketTimeoutException} if the peer was silent
 		 */
 		default void failed(IOException cause) {
 		}
 
 	}
 
-	private final Map<InetSocketAddress, Peer> peers = new HashMap<>();
+	/** Room for the label, the encryption and the type around a payload. */
+	private static final int ENVELOPE_BYTES = 1024;
+
+	/** Estimated memory of an outbound stream, without its message. */
+	private static final int STREAM_OVERHEAD_BYTES = 8192;
+
+	private final Map<InetSocketAddress, StreamQueue> streamQueues = new HashMap<>();
 
 	private final NodeContext context;
 
 	private final MemberTable table;
 
+	private final Transport transport;
+
+	private final PacketCodec codec;
+
 	private final Streams streams;
 
-	public Links(NodeContext context, MemberTable table, Streams streams) {
+	private final long budgetBytes;
+
+	private long bytesOnStreams;
+
+	public Links(NodeContext context, MemberTable table, Transport transport, PacketCodec codec, Streams streams) {
 		this.context = context;
 		this.table = table;
+		this.transport = transport;
+		this.codec = codec;
 		this.streams = streams;
+		this.budgetBytes = Math.min(context.config().transport().inboundByteBudget(),
+				context.memory().share(MemoryBudget.Use.STREAMS).limit());
 	}
 
 	/**
@@ -63,9 +91,15 @@ public final class Links {
 	 * keep their order while its link lasts.
 	 */
 	public void send(String member, InetSocketAddress to, Transfer transfer) {
-		Peer peer = this.peers.computeIfAbsent(to, (address) -> new Peer());
-		peer.waiting.add(transfer);
-		this.context.runtime().execute(() -> pull(to, peer));
+		if (isSupportedBy(member)) {
+			this.transport.sendOnLink(member, to, new EncodingTransfer(member, transfer));
+			return;
+		}
+		this.context.runtime().execute(() -> {
+			StreamQueue queue = this.streamQueues.computeIfAbsent(to, StreamQueue::new);
+			queue.waiting.add(transfer);
+			queue.startStreams();
+		});
 	}
 
 	/** Returns whether a member accepts links, and so any message of a packet. */
@@ -76,38 +110,94 @@ public final class Links {
 
 	/** Returns the size of the largest payload or body that this member would accept. */
 	public int maxMessageBytes() {
-		return (int) Math.min(CodecSettings.DEFAULT_MAX_STREAM_DECOMPRESSED_BYTES,
-				this.context.memory().share(MemoryBudget.Use.STREAMS).limit());
+		return (int) Math.max(0, Math.min(TransportOptions.DEFAULT_MAX_FRAME_BYTES, this.budgetBytes) - ENVELOPE_BYTES);
 	}
 
-	private void pull(InetSocketAddress to, Peer peer) {
-		int limit = Math.max(1, this.context.config().transport().maxInboundStreamsPerAddress() / 4);
-		while (peer.streams < limit && !peer.waiting.isEmpty()) {
-			Transfer transfer = peer.waiting.remove();
-			Message message = transfer.message();
-			if (message != null) {
-				peer.streams++;
-				this.streams.send(to, message, this.context.config().transport().tcpTimeout(), () -> {
-					peer.streams--;
-					transfer.acknowledged();
-					pull(to, peer);
-				}, (cause) -> {
-					peer.streams--;
-					transfer.failed(cause);
-					pull(to, peer);
-				});
-			}
+	/** Encodes a message when its turn on a link has come. */
+	private final class EncodingTransfer implements LinkTransfer {
+
+		private final String member;
+
+		private final Transfer transfer;
+
+		EncodingTransfer(String member, Transfer transfer) {
+			this.member = member;
+			this.transfer = transfer;
 		}
-		if (peer.streams == 0) {
-			this.peers.remove(to, peer);
+
+		@Override
+		public byte[] greeting() {
+			return toPacket(Recipient.encode(this.member));
 		}
+
+		@Override
+		public byte @Nullable [] packet() {
+			Message message = this.transfer.message();
+			return (message != null) ? toPacket(MessageCodec.encode(message)) : null;
+		}
+
+		private byte[] toPacket(byte[] message) {
+			byte[] packet = Links.this.codec.encodeForLink(message);
+			Links.this.context.metrics().addBytes(Direction.OUT, packet.length);
+			return packet;
+		}
+
+		@Override
+		public void acknowledged() {
+			this.transfer.acknowledged();
+		}
+
+		@Override
+		public void failed(Throwable cause) {
+			this.transfer.failed(Streams.asIoException(cause));
+		}
+
 	}
 
-	private static final class Peer {
+	/** The messages for a peer without links. One at a time needs no budget. */
+	private final class StreamQueue {
 
 		private final Deque<Transfer> waiting = new ArrayDeque<>();
 
-		private int streams;
+		private final InetSocketAddress to;
+
+		private int openStreams;
+
+		StreamQueue(InetSocketAddress to) {
+			this.to = to;
+		}
+
+		void startStreams() {
+			int limit = Links.this.context.config().transport().maxInboundStreamsPerAddress() / 4;
+			while (!this.waiting.isEmpty() && (this.openStreams == 0
+					|| (this.openStreams < limit && Links.this.bytesOnStreams < Links.this.budgetBytes))) {
+				Transfer transfer = this.waiting.remove();
+				Message message = transfer.message();
+				if (message != null) {
+					startStream(transfer, message);
+				}
+			}
+			if (this.openStreams == 0) {
+				Links.this.streamQueues.remove(this.to);
+			}
+		}
+
+		private void startStream(Transfer transfer, Message message) {
+			int size = STREAM_OVERHEAD_BYTES + ((message instanceof Message.Extension extension)
+					? extension.body().length : ((Message.User) message).payload().length);
+			this.openStreams++;
+			Links.this.bytesOnStreams += size;
+			Links.this.streams.send(this.to, message, Links.this.context.config().transport().tcpTimeout(),
+					() -> onStreamEnded(size, transfer::acknowledged),
+					(cause) -> onStreamEnded(size, () -> transfer.failed(cause)));
+		}
+
+		private void onStreamEnded(int size, Runnable notification) {
+			this.openStreams--;
+			Links.this.bytesOnStreams -= size;
+			notification.run();
+			startStreams();
+		}
 
 	}
 

@@ -218,7 +218,7 @@ public final class Streams {
 
 	}
 
-	private static IOException asIoException(Throwable cause) {
+	static IOException asIoException(Throwable cause) {
 		return (cause instanceof IOException io) ? io : new IOException(cause.toString(), cause);
 	}
 

@@ -2,8 +2,13 @@ package io.membership.simulation;
 
 import java.net.InetSocketAddress;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
 
 /*
  * Simulates the two kernels and the network of one TCP connection. A segment that is lost or
@@ -39,16 +44,17 @@ final class SimulatedStream {
 
 	private final int natGeneration;
 
-	/** A host that has vanished does not retransmit. */
-	private boolean clientVanished;
+	private final SimulatedTransport client;
 
-	private boolean serverVanished;
+	/** Known once the SYN has been answered. */
+	@Nullable SimulatedTransport server;
 
-	SimulatedStream(DefaultSimulation simulation, SimulatedNode clientNode, InetSocketAddress clientAddress,
+	SimulatedStream(DefaultSimulation simulation, SimulatedTransport client, InetSocketAddress clientAddress,
 			InetSocketAddress serverAddress) {
 		this.simulation = simulation;
 		this.timeline = simulation.timeline();
-		this.clientNode = clientNode;
+		this.client = client;
+		this.clientNode = client.node();
 		this.clientAddress = clientAddress;
 		this.serverAddress = serverAddress;
 		this.natGeneration = currentNatGeneration();
@@ -67,23 +73,25 @@ final class SimulatedStream {
 	/**
 	 * Retransmits the SYN until it is answered, the client gives up, or the retries run
 	 * out.
+	 * @param pending whether the client still wants to connect
+	 * @param tryAnswer called when the SYN arrives; returns whether there is any answer
 	 */
-	void sendSyn(ConnectAttempt answer) {
-		sendSyn(SYN_RETRY_NANOS, answer);
+	void sendSyn(BooleanSupplier pending, BooleanSupplier tryAnswer) {
+		sendSyn(SYN_RETRY_NANOS, pending, tryAnswer);
 	}
 
-	private void sendSyn(long retry, ConnectAttempt answer) {
-		if (!answer.isPending() || retry > MAX_RETRY_DELAY_NANOS) {
+	private void sendSyn(long retry, BooleanSupplier pending, BooleanSupplier tryAnswer) {
+		if (!pending.getAsBoolean() || retry > MAX_RETRY_DELAY_NANOS) {
 			return;
 		}
-		Runnable again = () -> sendSyn(retry * 2, answer);
+		Runnable again = () -> sendSyn(retry * 2, pending, tryAnswer);
 		LinkConditions link = conditionsToServer();
 		if (isSegmentLost(link, true)) {
 			this.timeline.schedule(this.timeline.timeAfter(retry), Timeline.INBOUND_PHASE, again::run);
 			return;
 		}
 		this.timeline.schedule(this.timeline.timeAfter(randomLatencyNanos(link)), Timeline.INBOUND_PHASE, () -> {
-			if (!answer.tryAnswerSyn()) {
+			if (!tryAnswer.getAsBoolean()) {
 				this.timeline.schedule(this.timeline.timeAfter(retry), Timeline.INBOUND_PHASE, again::run);
 			}
 		});
@@ -93,20 +101,19 @@ final class SimulatedStream {
 	 * Sends one segment to the server or the client, and retransmits it if it is lost.
 	 */
 	void sendSegment(boolean toServer, Runnable arrival) {
-		sendSegment(toServer, DATA_RETRY_NANOS, arrival, () -> {
-		});
+		sendSegment(toServer, DATA_RETRY_NANOS, arrival);
 	}
 
-	private void sendSegment(boolean toServer, long retry, Runnable arrival, Runnable givenUp) {
-		if ((toServer ? this.clientVanished : this.serverVanished) || retry > MAX_RETRY_DELAY_NANOS) {
-			givenUp.run();
+	private void sendSegment(boolean toServer, long retry, Runnable arrival) {
+		SimulatedTransport sender = toServer ? this.client : this.server;
+		if ((sender != null && sender.hasHostVanished()) || retry > MAX_RETRY_DELAY_NANOS) {
 			return;
 		}
 		LinkConditions link = toServer ? conditionsToServer()
 				: this.simulation.network().conditions(this.serverAddress, this.clientNode.address);
 		if (isSegmentLost(link, toServer)) {
 			this.timeline.schedule(this.timeline.timeAfter(retry), Timeline.INBOUND_PHASE,
-					() -> sendSegment(toServer, retry * 2, arrival, givenUp));
+					() -> sendSegment(toServer, retry * 2, arrival));
 		}
 		else {
 			this.timeline.schedule(this.timeline.timeAfter(randomLatencyNanos(link)), Timeline.INBOUND_PHASE,
@@ -114,21 +121,12 @@ final class SimulatedStream {
 		}
 	}
 
-	/** Sends a frame in one or several chunks. */
-	void sendFrame(boolean toServer, byte[] frame, FrameTransfer transfer) {
-		sendChunk(toServer, frame, randomChunkBoundaries(frame.length), 0, transfer);
-	}
-
-	private void sendChunk(boolean toServer, byte[] frame, int[] cuts, int index, FrameTransfer transfer) {
-		if (index == cuts.length - 1) {
-			sendSegment(toServer, DATA_RETRY_NANOS, transfer::onComplete, transfer::onAbandoned);
-			return;
-		}
-		byte[] chunk = Arrays.copyOfRange(frame, cuts[index], cuts[index + 1]);
-		sendSegment(toServer, DATA_RETRY_NANOS, () -> {
-			transfer.onChunk(chunk);
-			sendChunk(toServer, frame, cuts, index + 1, transfer);
-		}, transfer::onAbandoned);
+	/** Splits the bytes of a write into one or several chunks. */
+	List<byte[]> splitAtRandom(byte[] bytes) {
+		int[] cuts = randomChunkBoundaries(bytes.length);
+		return IntStream.range(1, cuts.length)
+			.mapToObj((i) -> Arrays.copyOfRange(bytes, cuts[i - 1], cuts[i]))
+			.toList();
 	}
 
 	/**
@@ -149,16 +147,6 @@ final class SimulatedStream {
 		return (distinct.length > 1) ? distinct : new int[] { 0, length };
 	}
 
-	/** The host of one end disappears silently. */
-	void markHostVanished(boolean client) {
-		if (client) {
-			this.clientVanished = true;
-		}
-		else {
-			this.serverVanished = true;
-		}
-	}
-
 	private boolean isSegmentLost(LinkConditions link, boolean toServer) {
 		InetSocketAddress from = toServer ? this.clientNode.address : this.serverAddress;
 		InetSocketAddress to = toServer ? this.serverAddress : this.clientNode.address;
@@ -169,34 +157,6 @@ final class SimulatedStream {
 
 	private long randomLatencyNanos(LinkConditions link) {
 		return Network.randomLatencyNanos(link, this.clientNode.networkRandom);
-	}
-
-	/** Follows the progress of a frame in transit. */
-	interface FrameTransfer {
-
-		void onChunk(byte[] chunk);
-
-		void onComplete();
-
-		/**
-		 * Called when the sender stops retransmitting, so the frame may be incomplete.
-		 */
-		void onAbandoned();
-
-	}
-
-	/** A connection attempt whose SYN is in transit. */
-	interface ConnectAttempt {
-
-		/** Whether the client still wants to connect. */
-		boolean isPending();
-
-		/**
-		 * Called when the SYN arrives at the server's host.
-		 * @return whether there is any answer, so that it need not be repeated
-		 */
-		boolean tryAnswerSyn();
-
 	}
 
 }

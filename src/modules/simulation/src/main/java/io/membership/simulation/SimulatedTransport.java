@@ -1,12 +1,9 @@
 package io.membership.simulation;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -18,10 +15,14 @@ import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.runtime.stream.ByteBudget;
+import io.membership.internal.runtime.stream.Connection;
+import io.membership.internal.runtime.stream.StreamEngine;
+import io.membership.internal.runtime.stream.StreamErrors;
 import org.jspecify.annotations.Nullable;
 
 /** The sockets of one simulated node. */
-final class SimulatedTransport implements Transport {
+final class SimulatedTransport implements Transport, StreamErrors {
 
 	private static final int FIRST_EPHEMERAL_PORT = 32768;
 
@@ -31,20 +32,14 @@ final class SimulatedTransport implements Transport {
 
 	private final SimulatedNode node;
 
-	private final TransportOptions options;
+	private final StreamEngine streams;
 
-	private final ByteBudget budget;
-
-	private final Map<InetAddress, Integer> inboundStreamsByAddress = new HashMap<>();
-
-	/** Keeps insertion order, so that the streams are closed in a reproducible order. */
-	private final Set<StreamEnd> openStreams = new LinkedHashSet<>();
+	/** Keeps insertion order, so that they are closed in a reproducible order. */
+	private final Set<SimulatedConnection> openConnections = new LinkedHashSet<>();
 
 	private final CompletableFuture<Void> closeFuture = new CompletableFuture<>();
 
-	private @Nullable TransportHandler handler;
-
-	private int inboundStreamCount;
+	private boolean hostVanished;
 
 	private int streamsStarted;
 
@@ -57,8 +52,8 @@ final class SimulatedTransport implements Transport {
 		this.timeline = simulation.timeline();
 		this.node = node;
 		node.failure().thenRun(this::close);
-		this.options = options;
-		this.budget = new ByteBudget(options.inboundByteBudget());
+		this.streams = new StreamEngine(options, node, this, new ByteBudget(options.inboundByteBudget()),
+				this::connect);
 	}
 
 	@Override
@@ -73,10 +68,7 @@ final class SimulatedTransport implements Transport {
 
 	@Override
 	public void start(TransportHandler handler) {
-		if (this.handler != null) {
-			throw new IllegalStateException("transport of " + this.node + " has been started already");
-		}
-		this.handler = Objects.requireNonNull(handler, "handler");
+		this.streams.start(Objects.requireNonNull(handler, "handler"));
 		this.node.startReadingSockets();
 	}
 
@@ -91,22 +83,30 @@ final class SimulatedTransport implements Transport {
 	@Override
 	public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
 		requireEventLoop("sendFrame");
-		connect(to, frame, false, timeout, callback);
+		this.streams.sendFrame(to, frame, timeout, callback);
 	}
 
 	@Override
 	public void exchange(InetSocketAddress to, byte[] request, Duration timeout, ExchangeCallback callback) {
 		requireEventLoop("exchange");
-		connect(to, request, true, timeout, callback);
+		this.streams.exchange(to, request, timeout, callback);
 	}
 
-	private void connect(InetSocketAddress to, byte[] frame, boolean wantsReply, Duration timeout,
-			ExchangeCallback callback) {
+	@Override
+	public void sendOnLink(String member, InetSocketAddress to, LinkTransfer transfer) {
+		requireEventLoop("sendOnLink");
+		this.streams.sendOnLink(member, to, transfer);
+	}
+
+	private Connection connect(InetSocketAddress to, Connection.Listener listener) {
 		InetSocketAddress local = new InetSocketAddress(
 				this.simulation.network().middleboxes().translateSource(this.node.address).getAddress(),
 				FIRST_EPHEMERAL_PORT + this.streamsStarted++ % (1 << 14));
-		SimulatedStream stream = new SimulatedStream(this.simulation, this.node, local, to);
-		new StreamClient(this, stream, frame, wantsReply, callback).connect(timeout);
+		SimulatedConnection connection = new SimulatedConnection(this,
+				new SimulatedStream(this.simulation, this, local, to), true);
+		connection.setListener(listener);
+		connection.connect();
+		return connection;
 	}
 
 	private void requireEventLoop(String method) {
@@ -117,56 +117,52 @@ final class SimulatedTransport implements Transport {
 
 	void receivePacket(InetSocketAddress from, byte[] packet) {
 		this.node.traffic.recordPacketReceived(packet.length);
-		tryRunAndReportFailure(() -> handler().onPacket(from, packet));
+		try {
+			this.streams.handler().onPacket(from, packet);
+		}
+		catch (Throwable ex) {
+			onDecodingException(ex);
+		}
 	}
 
-	/**
-	 * Runs a part of the handler as production does: an exception is counted, drops the
-	 * current input, and the node keeps running. Here it also fails the simulation.
-	 * @return whether it succeeded
-	 */
-	boolean tryRunAndReportFailure(Runnable work) {
+	/** Drops the current input, as production does. Here it also fails the simulation. */
+	@Override
+	public void onDecodingException(Throwable thrown) {
+		this.timeline.recordFailure(thrown);
+		reportDrop(TransportDrop.INTERNAL_ERROR, null);
+	}
+
+	@Override
+	public void runCatching(Runnable task) {
 		try {
-			work.run();
-			return true;
+			task.run();
+		}
+		catch (Throwable ex) {
+			this.node.fail(ex);
+		}
+	}
+
+	@Override
+	public void reportDrop(DropReason reason, @Nullable InetSocketAddress from) {
+		try {
+			this.streams.handler().onDropped(reason, from);
 		}
 		catch (Throwable ex) {
 			this.timeline.recordFailure(ex);
-			reportDrop(TransportDrop.INTERNAL_ERROR, null);
-			return false;
 		}
-	}
-
-	/** Reports a drop to the handler, if there is one yet. */
-	void reportDrop(DropReason reason, @Nullable InetSocketAddress from) {
-		if (this.handler == null) {
-			return;
-		}
-		try {
-			this.handler.onDropped(reason, from);
-		}
-		catch (Throwable ex) {
-			this.timeline.recordFailure(ex);
-		}
-	}
-
-	TransportHandler handler() {
-		if (this.handler == null) {
-			throw new IllegalStateException("transport of " + this.node + " has not been started");
-		}
-		return this.handler;
 	}
 
 	SimulatedNode node() {
 		return this.node;
 	}
 
-	TransportOptions options() {
-		return this.options;
+	StreamEngine streams() {
+		return this.streams;
 	}
 
-	ByteBudget budget() {
-		return this.budget;
+	/** Returns whether the host has crashed silently, and so does not retransmit. */
+	boolean hasHostVanished() {
+		return this.hostVanished;
 	}
 
 	/** Adds a connection to the accept queue, unless the queue is full. */
@@ -178,48 +174,26 @@ final class SimulatedTransport implements Transport {
 		return true;
 	}
 
-	/** Removes a connection whose handshake timed out from the accept queue. */
+	/** Removes a connection from the accept queue. */
 	void removeQueuedConnection() {
 		this.waitingConnections--;
 	}
 
-	/**
-	 * Takes a connection from the accept queue; returns whether it is within the limits.
-	 */
-	boolean tryAcceptConnection(InetAddress from) {
-		this.waitingConnections--;
-		int fromThere = this.inboundStreamsByAddress.getOrDefault(from, 0);
-		if (this.inboundStreamCount >= this.options.maxInboundStreams()
-				|| fromThere >= this.options.maxInboundStreamsPerAddress()) {
-			reportDrop(TransportDrop.STREAM_LIMIT, new InetSocketAddress(from, 0));
-			return false;
-		}
-		this.inboundStreamCount++;
-		this.inboundStreamsByAddress.put(from, fromThere + 1);
-		return true;
+	void onConnectionOpened(SimulatedConnection end) {
+		this.openConnections.add(end);
 	}
 
-	void releaseInboundStreamSlot(InetAddress from) {
-		this.inboundStreamCount--;
-		this.inboundStreamsByAddress.computeIfPresent(from, (key, count) -> (count > 1) ? count - 1 : null);
-	}
-
-	void onStreamOpened(StreamEnd end) {
-		this.openStreams.add(end);
-	}
-
-	void onStreamClosed(StreamEnd end) {
-		this.openStreams.remove(end);
+	void onConnectionClosed(SimulatedConnection end) {
+		this.openConnections.remove(end);
 	}
 
 	void terminateStreams(boolean reset) {
-		List.copyOf(this.openStreams).forEach((end) -> end.onTerminatedByMiddlebox(reset));
+		List.copyOf(this.openConnections).forEach((end) -> end.onTerminatedByMiddlebox(reset));
 	}
 
 	/** Returns whether all streams have ended and released their slots and memory. */
 	boolean hasNoStreams() {
-		return this.openStreams.isEmpty() && this.inboundStreamCount == 0 && this.inboundStreamsByAddress.isEmpty()
-				&& this.waitingConnections == 0 && this.budget.used() == 0;
+		return this.openConnections.isEmpty() && this.waitingConnections == 0 && this.streams.isIdle();
 	}
 
 	@Override
@@ -232,21 +206,18 @@ final class SimulatedTransport implements Transport {
 	}
 
 	private void closeNow() {
-		// Make two passes, because a failure callback may open another stream, which must
-		// fail as well.
-		for (int round = 0; round < 2; round++) {
-			List.copyOf(this.openStreams).forEach(StreamEnd::onTransportClosed);
-		}
+		this.streams.close();
+		List.copyOf(this.openConnections).forEach(SimulatedConnection::onTransportClosed);
 		terminateAndUnbind(false);
 	}
 
 	/** Kills the process: no callback runs, and none of its code runs again. */
 	void crash() {
 		this.closing = true;
-		List<StreamEnd> ends = List.copyOf(this.openStreams);
-		this.openStreams.clear();
+		List<SimulatedConnection> ends = List.copyOf(this.openConnections);
+		this.hostVanished = !this.simulation.network().refusesWhenUnbound(boundAddress());
 		terminateAndUnbind(true);
-		ends.forEach(StreamEnd::onProcessCrash);
+		ends.forEach(SimulatedConnection::onProcessCrash);
 	}
 
 	private void terminateAndUnbind(boolean crash) {

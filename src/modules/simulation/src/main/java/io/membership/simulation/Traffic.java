@@ -8,9 +8,9 @@ package io.membership.simulation;
  * @param packetBytesSent their bytes
  * @param packetsReceived packets handed to the handler
  * @param packetBytesReceived their bytes
- * @param framesSent request and reply frames written to streams
+ * @param framesSent writes to connections, such as request and reply frames
  * @param frameBytesSent their bytes
- * @param framesReceived request and reply frames received as a whole
+ * @param framesReceived such writes that were received as a whole
  * @param frameBytesReceived their bytes
  * @since 0.1.0
  */

@@ -75,7 +75,7 @@ final class PartitionableTransportFactory implements TransportFactory, AutoClose
 				this.transport.sendFrame(to, frame, timeout, callback);
 			}
 			else {
-				failAsUnreachable(to, callback);
+				failAsUnreachable(to, callback::failed);
 			}
 		}
 
@@ -85,11 +85,11 @@ final class PartitionableTransportFactory implements TransportFactory, AutoClose
 				this.transport.exchange(to, request, timeout, callback);
 			}
 			else {
-				failAsUnreachable(to, callback);
+				failAsUnreachable(to, callback::failed);
 			}
 		}
 
-		private void failAsUnreachable(InetSocketAddress to, ExchangeCallback callback) {
+		private void failAsUnreachable(InetSocketAddress to, FailureCallback callback) {
 			runtime().execute(() -> callback
 				.failed(new NoRouteToHostException("The test's network partition blocks connections to " + to)));
 		}
@@ -112,6 +112,16 @@ final class PartitionableTransportFactory implements TransportFactory, AutoClose
 		@Override
 		public void start(TransportHandler handler) {
 			this.transport.start(handler);
+		}
+
+		@Override
+		public void sendOnLink(String member, InetSocketAddress to, LinkTransfer transfer) {
+			if (isReachable(boundAddress(), to)) {
+				this.transport.sendOnLink(member, to, transfer);
+			}
+			else {
+				failAsUnreachable(to, transfer);
+			}
 		}
 
 		@Override

@@ -95,6 +95,11 @@ final class AgentTransport implements Transport {
 	}
 
 	@Override
+	public void sendOnLink(String member, InetSocketAddress to, LinkTransfer transfer) {
+		throw new IllegalStateException("An agent never learns that a member accepts links");
+	}
+
+	@Override
 	public CompletionStage<Void> close() {
 		return this.delegate.close();
 	}

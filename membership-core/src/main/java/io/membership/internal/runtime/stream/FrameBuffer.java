@@ -1,13 +1,11 @@
-package io.membership.internal.netty;
+package io.membership.internal.runtime.stream;
 
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.Set;
 
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.TransportDrop;
-import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 final class FrameBuffer {
 
 	private static final byte[] NO_BYTES = {};
-
-	private static final Set<String> HTTP_PREFIXES = Set.of("HTTP", "GET ", "HEAD", "POST");
 
 	private final FrameScanner scanner;
 
@@ -42,21 +38,18 @@ final class FrameBuffer {
 
 	/**
 	 * Adds received bytes.
-	 * @param read the bytes; the caller releases them
+	 * @param read the bytes
 	 * @return the whole frame once it has arrived; trailing bytes are ignored
 	 * @throws FrameRefusedException if the frame is malformed, over its limit, over the
 	 * byte budget of all streams, or from a peer with another transport
 	 */
-	byte @Nullable [] add(ByteBuf read) throws FrameRefusedException {
-		int count = read.readableBytes();
-		if (count == 0) {
-			return null;
-		}
+	byte @Nullable [] add(ByteBuffer read) throws FrameRefusedException {
+		int count = read.remaining();
 		if (this.length == 0) {
-			refuseOtherTransport(read);
+			ForeignProtocols.refuse(read);
 		}
 		ensureCapacity(count);
-		read.readBytes(this.bytes, this.length, count);
+		read.get(this.bytes, this.length, count);
 		this.length += count;
 		int end = this.scanner.scan(this.bytes, this.length);
 		boolean needsMore = end == FrameScanner.NEED_MORE;
@@ -72,25 +65,6 @@ final class FrameBuffer {
 		this.budget.release(this.reservedBytes - end);
 		this.reservedBytes = end;
 		return frame;
-	}
-
-	/** Returns whether bytes start an HTTP response or a common request. */
-	static boolean isHttp(ByteBuf start) {
-		return start.readableBytes() >= Integer.BYTES && HTTP_PREFIXES
-			.contains(start.toString(start.readerIndex(), Integer.BYTES, StandardCharsets.ISO_8859_1));
-	}
-
-	private static void refuseOtherTransport(ByteBuf start) throws FrameRefusedException {
-		if (StreamTls.startsWithTlsRecord(start)) {
-			throw StreamTls.unexpectedTlsException();
-		}
-		if (isHttp(start)) {
-			throw Failures.unexpectedHttp();
-		}
-		if (PacketFrames.isFrame(start)) {
-			throw new FrameRefusedException(TransportDrop.VERSION_INVALID,
-					"the peer sends its packets by TCP, but this member by UDP");
-		}
 	}
 
 	/** Returns the number of bytes received. */

@@ -1,4 +1,4 @@
-package io.membership.internal.netty;
+package io.membership.internal.runtime.stream;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,8 +1,10 @@
-package io.membership.internal.netty;
+package io.membership.internal.runtime.stream;
 
+import java.nio.ByteBuffer;
+
+import io.membership.internal.netty.TestFrames;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
-import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,16 +19,16 @@ class FrameBufferTests {
 	@Test
 	void aDeclaredLengthAllocatesNothing() throws FrameRefusedException {
 		FrameBuffer buffer = buffer(100_000);
-		assertThat(buffer.add(Unpooled.wrappedBuffer(TestFrames.header(90_000)))).isNull();
+		assertThat(buffer.add(ByteBuffer.wrap(TestFrames.header(90_000)))).isNull();
 		assertThat(BUDGET - this.budget.availableBytes()).isEqualTo(TestFrames.HEADER);
 	}
 
 	@Test
 	void theAllocationIsAtMostFiftyPercentLargerThanTheReceivedData() throws FrameRefusedException {
 		FrameBuffer buffer = buffer(100_000);
-		assertThat(buffer.add(Unpooled.wrappedBuffer(TestFrames.header(50_000)))).isNull();
+		assertThat(buffer.add(ByteBuffer.wrap(TestFrames.header(50_000)))).isNull();
 		for (int arrived = 104; arrived < 6000; arrived += 100) {
-			assertThat(buffer.add(Unpooled.wrappedBuffer(new byte[100]))).isNull();
+			assertThat(buffer.add(ByteBuffer.wrap(new byte[100]))).isNull();
 			assertThat(BUDGET - this.budget.availableBytes()).isBetween((long) arrived, (long) (1.5 * arrived));
 		}
 		buffer.release();
@@ -39,9 +41,9 @@ class FrameBufferTests {
 		FrameBuffer buffer = buffer(100_000);
 		byte[] frame = TestFrames.frame(BUDGET - TestFrames.HEADER);
 		for (int i = 0; i < BUDGET - 10; i += 10) {
-			assertThat(buffer.add(Unpooled.wrappedBuffer(frame, i, 10))).isNull();
+			assertThat(buffer.add(ByteBuffer.wrap(frame, i, 10))).isNull();
 		}
-		assertThat(buffer.add(Unpooled.wrappedBuffer(frame, BUDGET - 10, 10))).isEqualTo(frame);
+		assertThat(buffer.add(ByteBuffer.wrap(frame, BUDGET - 10, 10))).isEqualTo(frame);
 		assertThat(this.budget.availableBytes()).as("until the stream has ended").isZero();
 		buffer.release();
 		assertThat(this.budget.availableBytes()).isEqualTo(BUDGET);
@@ -51,9 +53,10 @@ class FrameBufferTests {
 	void moreThanTheBudgetIsRefused() throws FrameRefusedException {
 		FrameBuffer first = buffer(100_000);
 		FrameBuffer second = buffer(100_000);
-		first.add(Unpooled.wrappedBuffer(TestFrames.header(50_000), new byte[7000]));
+		first.add(ByteBuffer.allocate(TestFrames.HEADER + 7000).put(0, TestFrames.header(50_000)));
 		assertThatExceptionOfType(FrameRefusedException.class)
-			.isThrownBy(() -> second.add(Unpooled.wrappedBuffer(TestFrames.header(50_000), new byte[3000])))
+			.isThrownBy(
+					() -> second.add(ByteBuffer.allocate(TestFrames.HEADER + 3000).put(0, TestFrames.header(50_000))))
 			.satisfies((refused) -> assertThat(refused.reason()).isEqualTo(TransportDrop.BYTE_BUDGET));
 	}
 

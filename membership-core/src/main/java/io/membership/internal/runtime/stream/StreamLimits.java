@@ -1,4 +1,4 @@
-package io.membership.internal.netty;
+package io.membership.internal.runtime.stream;
 
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -30,6 +30,10 @@ final class StreamLimits {
 		this.total++;
 		this.countByAddress.merge(from, 1, Integer::sum);
 		return true;
+	}
+
+	boolean isEmpty() {
+		return this.total == 0 && this.countByAddress.isEmpty();
 	}
 
 	void release(InetAddress from) {

@@ -1,23 +1,18 @@
-package io.membership.internal.netty;
+package io.membership.internal.runtime.stream;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-import io.membership.Addresses;
 import io.membership.internal.SafeText;
+import io.membership.internal.runtime.Cancellable;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,62 +26,64 @@ import org.slf4j.LoggerFactory;
  * answers it, even if the stream ends first. Otherwise, a peer could queue any number of
  * requests by resetting each connection.
  */
-final class InboundStream extends ChannelInboundHandlerAdapter implements TransportHandler.FrameReply {
+final class InboundStream implements Connection.Listener, TransportHandler.FrameReply {
 
 	/** How long the peer may take to read the reply and close, before we close. */
 	private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final Logger logger = LoggerFactory.getLogger(InboundStream.class);
 
-	private final StreamContext streamContext;
+	private final StreamEngine engine;
 
-	private final TransportHandler handler;
+	private final Permit permit;
 
-	private final StreamAcceptor acceptor;
+	private final long acceptedAtNanos;
 
 	private final InetSocketAddress remoteAddress;
 
-	private final TimerQueue.Timer timeoutTimer;
+	private final Cancellable timeoutTimer;
 
 	private State state = State.READING;
 
 	/**
 	 * Cleared when the stream ends, so that a handler that still refers to this stream
-	 * does not keep the channel in memory.
+	 * does not keep the connection in memory.
 	 */
-	private @Nullable Channel channel;
+	private @Nullable Connection connection;
 
 	private @Nullable FrameBuffer buffer;
 
-	/** Held until the handler answers. */
-	private StreamAcceptor.@Nullable Permit requestPermit;
+	/** Whether the permit is held until the handler answers. */
+	private boolean permitRetained;
 
-	private @Nullable FrameWriter writer;
-
-	private TimerQueue.@Nullable Timer lingerTimer;
+	private @Nullable Cancellable lingerTimer;
 
 	/** Charged to the budget until the stream has ended. */
 	private int reservedReplyBytes;
 
-	InboundStream(Channel channel, StreamContext streamContext, TransportHandler handler, StreamAcceptor acceptor) {
-		this.acceptor = acceptor;
-		this.streamContext = streamContext;
-		this.handler = handler;
-		this.channel = channel;
-		this.remoteAddress = AddressFamilies.normalize((InetSocketAddress) channel.remoteAddress());
-		this.timeoutTimer = streamContext.timers()
-			.schedule(streamContext.options().streamTimeout().toNanos(), this::onTimeout);
+	InboundStream(StreamEngine engine, Connection connection, InetSocketAddress remoteAddress, Permit permit) {
+		this.engine = engine;
+		this.connection = connection;
+		this.remoteAddress = remoteAddress;
+		this.permit = permit;
+		this.acceptedAtNanos = engine.runtime.nanoTime();
+		this.timeoutTimer = engine.runtime.schedule(engine.options.streamTimeout().toNanos(), this::onTimeout);
 	}
 
 	@Override
-	public void channelRead(ChannelHandlerContext context, Object message) {
+	public void onData(ByteBuffer data) {
+		if (this.state != State.READING) {
+			// Ignore trailing bytes.
+			return;
+		}
+		if (this.buffer == null && data.get(data.position()) == InboundLink.MARKER
+				&& !ForeignProtocols.isPacketFrame(data)) {
+			switchToLink(data.position(data.position() + 1));
+			return;
+		}
 		byte[] frame;
 		try {
-			if (this.state != State.READING) {
-				// Ignore trailing bytes.
-				return;
-			}
-			frame = getOrCreateBuffer().add((ByteBuf) message);
+			frame = getOrCreateBuffer().add(data);
 		}
 		catch (FrameRefusedException ex) {
 			if (ex.reason() == TransportDrop.UNEXPECTED_ENCRYPTION) {
@@ -101,25 +98,33 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 			onHandlerException(ex);
 			return;
 		}
-		finally {
-			ReferenceCountUtil.release(message);
-		}
 		if (frame != null) {
-			this.requestPermit = this.acceptor.retainPermit(context.channel());
+			this.permit.retain();
+			this.permitRetained = true;
 			deliverFrame(frame);
 		}
+	}
+
+	private void switchToLink(ByteBuffer rest) {
+		this.timeoutTimer.cancel();
+		long left = this.acceptedAtNanos + this.engine.options.streamTimeout().toNanos()
+				- this.engine.runtime.nanoTime();
+		Connection open = Objects.requireNonNull(this.connection);
+		InboundLink link = new InboundLink(this.engine, open, this.remoteAddress, this.permit, left);
+		open.setListener(link);
+		link.onData(rest);
 	}
 
 	/** Answers in plaintext, because a closed connection would not show the mismatch. */
 	private void refuseTls() {
 		this.state = State.HANDLING_REQUEST;
 		send("no TLS here\n".getBytes(StandardCharsets.US_ASCII));
-		this.streamContext.boundary().reportDrop(TransportDrop.UNEXPECTED_ENCRYPTION, this.remoteAddress);
+		this.engine.errors.reportDrop(TransportDrop.UNEXPECTED_ENCRYPTION, this.remoteAddress);
 	}
 
 	private FrameBuffer getOrCreateBuffer() {
 		if (this.buffer == null) {
-			this.buffer = this.streamContext.newBuffer(this.handler.requestScanner());
+			this.buffer = this.engine.newBuffer(this.engine.handler().requestScanner());
 		}
 		return this.buffer;
 	}
@@ -127,7 +132,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 	private void deliverFrame(byte[] frame) {
 		this.state = State.HANDLING_REQUEST;
 		try {
-			this.handler.onFrame(this.remoteAddress, frame, this);
+			this.engine.handler().onFrame(this.remoteAddress, frame, this);
 		}
 		catch (Throwable ex) {
 			onHandlerException(ex);
@@ -136,7 +141,7 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 
 	private void onHandlerException(Throwable cause) {
 		try {
-			this.streamContext.boundary().onDecodingException(cause);
+			this.engine.errors.onDecodingException(cause);
 		}
 		finally {
 			close();
@@ -145,28 +150,28 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 
 	@Override
 	public void send(byte[] frame) {
-		if (!this.streamContext.runtime().inEventLoop()) {
-			this.streamContext.runtime().execute(() -> send(frame));
+		if (!this.engine.runtime.inEventLoop()) {
+			this.engine.runtime.execute(() -> send(frame));
 			return;
 		}
 		releaseRequest();
-		Channel open = this.channel;
+		Connection open = this.connection;
 		if (this.state == State.HANDLING_REQUEST && open != null) {
-			if (!this.streamContext.budget().tryReserve(frame.length)) {
+			if (!this.engine.budget.tryReserve(frame.length)) {
 				dropStream(TransportDrop.BYTE_BUDGET);
 				return;
 			}
 			this.reservedReplyBytes = frame.length;
 			this.state = State.WRITING;
-			this.writer = new FrameWriter(open, frame, this::onReplyWritten);
-			this.writer.write();
+			open.write(frame, () -> onReplyWritten(open));
+			open.flush();
 		}
 	}
 
 	@Override
 	public void close() {
-		if (!this.streamContext.runtime().inEventLoop()) {
-			this.streamContext.runtime().execute(this::close);
+		if (!this.engine.runtime.inEventLoop()) {
+			this.engine.runtime.execute(this::close);
 			return;
 		}
 		releaseRequest();
@@ -176,39 +181,36 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 	}
 
 	@Override
+	public void abort() {
+		if (this.connection != null) {
+			this.connection.reset();
+		}
+		close();
+	}
+
+	@Override
 	public void sendAndKeepOpen(byte[] frame, boolean resetOnExit) {
 		releaseRequest();
-		Channel open = this.channel;
+		Connection open = this.connection;
 		if (this.state != State.HANDLING_REQUEST || open == null) {
 			return;
 		}
-		if (!this.acceptor.tryMakePersistent(open)) {
+		if (!this.permit.tryMakePersistent()) {
 			dropStream(TransportDrop.STREAM_LIMIT);
 			return;
 		}
 		this.state = State.KEPT_OPEN;
 		this.timeoutTimer.cancel();
-		if (resetOnExit) {
-			Connector.setLinger(open, 0);
-		}
-		open.writeAndFlush(Unpooled.wrappedBuffer(frame));
-	}
-
-	/**
-	 * Closes a connection when the transport is closed. A stream that was kept open must
-	 * end as if the process had exited, so it bypasses the TLS handler, which would send
-	 * {@code close_notify}.
-	 */
-	static ChannelFuture closeOnShutdown(Channel connection) {
-		InboundStream stream = connection.pipeline().get(InboundStream.class);
-		return (stream != null && stream.state == State.KEPT_OPEN) ? connection.pipeline().firstContext().close()
-				: connection.close();
+		open.setResetOnExit(resetOnExit);
+		open.write(frame, () -> {
+		});
+		open.flush();
 	}
 
 	private void releaseRequest() {
-		if (this.requestPermit != null) {
-			this.requestPermit.release();
-			this.requestPermit = null;
+		if (this.permitRetained) {
+			this.permitRetained = false;
+			this.permit.release();
 		}
 		if (this.buffer != null) {
 			this.buffer.release();
@@ -216,31 +218,17 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		}
 	}
 
-	private void onReplyWritten(ChannelFuture future) {
-		if (!future.isSuccess()) {
-			closeAndRelease();
-			return;
-		}
+	private void onReplyWritten(Connection open) {
 		// Closing while the peer is still sending would reset the connection, and the
 		// reset may overtake the reply. Shut down the output instead and let the peer
 		// close first.
 		this.state = State.LINGERING;
-		this.lingerTimer = this.streamContext.timers().schedule(LINGER_NANOS, this::closeAndRelease);
-		StreamTls.shutdownOutput(future.channel());
+		this.lingerTimer = this.engine.runtime.schedule(LINGER_NANOS, this::closeAndRelease);
+		open.shutdownOutput();
 	}
 
 	@Override
-	public void channelWritabilityChanged(ChannelHandlerContext context) {
-		if (this.writer != null) {
-			this.writer.write();
-		}
-	}
-
-	@Override
-	public void userEventTriggered(ChannelHandlerContext context, Object event) {
-		if (event != ChannelInputShutdownEvent.INSTANCE) {
-			return;
-		}
+	public void onEndOfInput() {
 		if (this.state == State.READING) {
 			onPeerClosed();
 		}
@@ -250,14 +238,10 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 	}
 
 	@Override
-	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-		logger.debug("Inbound stream from {} failed: {}", Addresses.format(this.remoteAddress),
-				SafeText.describe(cause));
-		onPeerClosed();
-	}
-
-	@Override
-	public void channelInactive(ChannelHandlerContext context) {
+	public void onClosed(@Nullable IOException cause) {
+		if (cause != null) {
+			logger.debug("Inbound stream failed: {}", SafeText.describe(cause));
+		}
 		onPeerClosed();
 	}
 
@@ -288,9 +272,13 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 			return;
 		}
 		try {
-			this.streamContext.boundary().reportDrop(reason, this.remoteAddress);
+			this.engine.errors.reportDrop(reason, this.remoteAddress);
 		}
 		finally {
+			if (reason == TransportDrop.BYTE_BUDGET && this.connection != null) {
+				// The peer would take an orderly close for delivery.
+				this.connection.reset();
+			}
 			closeAndRelease();
 		}
 	}
@@ -302,24 +290,16 @@ final class InboundStream extends ChannelInboundHandlerAdapter implements Transp
 		if (this.state == State.READING) {
 			releaseRequest();
 		}
-		boolean held = this.state == State.KEPT_OPEN;
 		this.state = State.ENDED;
 		this.timeoutTimer.cancel();
 		if (this.lingerTimer != null) {
 			this.lingerTimer.cancel();
 		}
-		this.streamContext.budget().release(this.reservedReplyBytes);
-		this.writer = null;
-		Channel open = this.channel;
-		this.channel = null;
-		if (open == null) {
-			return;
+		this.engine.budget.release(this.reservedReplyBytes);
+		if (this.connection != null) {
+			this.connection.close();
+			this.connection = null;
 		}
-		if (held) {
-			// Close gracefully, because the peer takes a reset as a sign of process exit.
-			Connector.setLinger(open, -1);
-		}
-		open.close();
 	}
 
 	private enum State {

@@ -1,17 +1,17 @@
-package io.membership.internal.netty;
+package io.membership.internal.runtime.stream;
 
 /**
  * Limits the total bytes that a member's connections hold. Confined to the event loop.
  */
-final class ByteBudget {
+public final class ByteBudget {
 
 	private long availableBytes;
 
-	ByteBudget(long bytes) {
+	public ByteBudget(long bytes) {
 		this.availableBytes = bytes;
 	}
 
-	boolean tryReserve(long bytes) {
+	public boolean tryReserve(long bytes) {
 		if (bytes > this.availableBytes) {
 			return false;
 		}
@@ -19,11 +19,11 @@ final class ByteBudget {
 		return true;
 	}
 
-	void release(long bytes) {
+	public void release(long bytes) {
 		this.availableBytes += bytes;
 	}
 
-	long availableBytes() {
+	public long availableBytes() {
 		return this.availableBytes;
 	}
 

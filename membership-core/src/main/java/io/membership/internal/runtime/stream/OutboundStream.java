@@ -1,0 +1,221 @@
+package io.membership.internal.runtime.stream;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Objects;
+
+import io.membership.Addresses;
+import io.membership.internal.runtime.Cancellable;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.runtime.Transport.ExchangeCallback;
+import io.membership.internal.runtime.TransportDrop;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stream opened by this member: connects, writes one frame, waits for the reply or, if
+ * none is expected, for the peer to close, and closes, all within one timeout. The
+ * callback is called exactly once, and may keep the stream open after the reply.
+ */
+final class OutboundStream implements Connection.Listener {
+
+	private static final byte[] NO_REPLY = {};
+
+	private final StreamEngine engine;
+
+	private final InetSocketAddress remoteAddress;
+
+	private final byte[] request;
+
+	private final Duration timeout;
+
+	private final ExchangeCallback callback;
+
+	private final @Nullable FrameBuffer replyBuffer;
+
+	private final Cancellable timeoutTimer;
+
+	private State state = State.CONNECTING;
+
+	private boolean callbackNotified;
+
+	private @Nullable Connection connection;
+
+	/**
+	 * Creates a stream; the timeout starts now.
+	 * @param replyScanner finds the end of the reply, or {@code null} if none is wanted
+	 */
+	OutboundStream(StreamEngine engine, InetSocketAddress remoteAddress, byte[] request, Duration timeout,
+			@Nullable FrameScanner replyScanner, ExchangeCallback callback) {
+		this.engine = engine;
+		this.remoteAddress = remoteAddress;
+		this.request = request;
+		this.timeout = timeout;
+		this.callback = callback;
+		this.replyBuffer = (replyScanner != null) ? engine.newBuffer(replyScanner) : null;
+		this.timeoutTimer = engine.runtime.schedule(timeout.toNanos(), this::onTimeout);
+	}
+
+	/**
+	 * Connects. Must run as a separate task, or an immediate failure would invoke the
+	 * callback inside the call that started the exchange.
+	 */
+	void connect() {
+		if (this.state != State.ENDED) {
+			this.connection = this.engine.connect(this.remoteAddress, this);
+		}
+	}
+
+	@Override
+	public void onConnected() {
+		if (!notifyConnected()) {
+			failExchange(new IOException(
+					"the request was canceled after connecting to " + Addresses.format(this.remoteAddress)));
+			return;
+		}
+		this.state = State.WRITING;
+		Connection open = Objects.requireNonNull(this.connection);
+		open.write(this.request, this::onRequestWritten);
+		open.flush();
+	}
+
+	private boolean notifyConnected() {
+		try {
+			return this.callback.onConnected();
+		}
+		catch (Throwable ex) {
+			this.engine.runtime.fail(ex);
+			return false;
+		}
+	}
+
+	private void onRequestWritten() {
+		if (this.state == State.WRITING) {
+			this.state = State.READING;
+		}
+	}
+
+	@Override
+	public void onData(ByteBuffer data) {
+		byte[] frame;
+		try {
+			if (this.callbackNotified || this.replyBuffer == null) {
+				return;
+			}
+			frame = this.replyBuffer.add(data);
+		}
+		catch (FrameRefusedException ex) {
+			if (ex.reason() == TransportDrop.BYTE_BUDGET) {
+				this.engine.errors.reportDrop(ex.reason(), this.remoteAddress);
+			}
+			failExchange(ex);
+			return;
+		}
+		catch (Throwable ex) {
+			failExchange(new IOException("cannot read the reply of " + Addresses.format(this.remoteAddress), ex));
+			this.engine.errors.onDecodingException(ex);
+			return;
+		}
+		if (frame == null) {
+			return;
+		}
+		if (this.callback.keepOpen(this::close)) {
+			this.state = State.KEPT_OPEN;
+		}
+		else {
+			close();
+		}
+		completeExchange(frame);
+	}
+
+	@Override
+	public void onEndOfInput() {
+		if (this.replyBuffer == null && this.state == State.READING) {
+			// The peer has the frame. Close with a reset, which leaves neither side in
+			// TIME_WAIT.
+			Objects.requireNonNull(this.connection).reset();
+			close();
+			completeExchange(NO_REPLY);
+		}
+		else {
+			onClosed(null);
+		}
+	}
+
+	@Override
+	public void onClosed(@Nullable IOException cause) {
+		failExchange((cause != null) ? cause
+				: new EOFException(Addresses.format(this.remoteAddress) + " closed the connection before "
+						+ ((this.replyBuffer == null) ? "the whole frame was written"
+								: "a complete reply had arrived (" + this.replyBuffer.length() + " bytes received)")));
+	}
+
+	/** Fails the exchange because the transport is being closed. */
+	void abort() {
+		failExchange(new IOException("the transport has been closed"));
+	}
+
+	private void onTimeout() {
+		failExchange(new SocketTimeoutException(Addresses.format(this.remoteAddress) + " did not respond within "
+				+ this.timeout.toMillis() + " ms: " + switch (this.state) {
+					case CONNECTING -> "not connected";
+					case WRITING -> "connected, but the peer did not read the whole frame";
+					default -> (this.replyBuffer != null) ? "connected, but no complete reply arrived"
+							: "connected, but the peer did not read the frame";
+				}));
+	}
+
+	private void failExchange(IOException cause) {
+		boolean held = this.state == State.KEPT_OPEN;
+		close();
+		if (held) {
+			// Report any socket error as a reset, because an idle connection has no other
+			// way to fail.
+			this.engine.errors.runCatching(() -> this.callback
+				.onClosed(cause instanceof SocketException && cause.getCause() instanceof IOException));
+		}
+		if (!this.callbackNotified) {
+			this.callbackNotified = true;
+			releaseReply();
+			this.engine.errors.runCatching(() -> this.callback.failed(cause));
+		}
+	}
+
+	private void completeExchange(byte[] frame) {
+		if (!this.callbackNotified) {
+			this.callbackNotified = true;
+			this.timeoutTimer.cancel();
+			this.engine.errors.runCatching(() -> this.callback.completed(frame, this::releaseReply));
+		}
+	}
+
+	private void releaseReply() {
+		if (this.replyBuffer != null) {
+			this.replyBuffer.release();
+		}
+	}
+
+	private void close() {
+		if (this.state == State.ENDED) {
+			return;
+		}
+		this.state = State.ENDED;
+		this.timeoutTimer.cancel();
+		if (this.connection != null) {
+			this.connection.close();
+		}
+		this.engine.outboundStreams.remove(this);
+	}
+
+	private enum State {
+
+		CONNECTING, WRITING, READING, KEPT_OPEN, ENDED
+
+	}
+
+}
