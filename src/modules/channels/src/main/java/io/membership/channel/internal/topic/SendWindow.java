@@ -21,9 +21,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends one stream to one receiver, through a sliding window of fixed size. A segment
  * travels in a datagram if it fits, and otherwise on the link. When the receiver makes no
- * progress, a probe asks for its status, and the missing segments are retransmitted on
- * the link, which leaves loss recovery and congestion control to TCP. After an unanswered
- * probe, the next ones also go through a third member, as SWIM's pings do.
+ * progress, a probe asks for its status. Except for a single datagram, what is missing is
+ * retransmitted on the link, which leaves loss recovery and congestion control to TCP.
+ * After an unanswered probe, the next ones also go through a third member, as SWIM's
+ * pings do.
  * <p>
  * Only the first status that echoes a probe causes retransmissions, so a replayed status
  * causes none. Confined to the event loop.
@@ -293,7 +294,11 @@ final class SendWindow {
 		// Send the direct probe last. It then has the later timestamp, so the direct path
 		// wins if both paths work.
 		this.peers.send(packet(null, true, 0));
-		long timeout = this.peer.probeTimeoutNanos() << Math.min(this.probesWithoutProgress / 2, 10);
+		// A receiver that responds while its segment waits for the link needs few probes.
+		boolean waiting = this.probesWithoutProgress > 0 && this.unansweredProbes == 0
+				&& this.transfers.containsKey(this.firstUnacknowledged) && isAvailable(this.firstUnacknowledged)
+				&& !fitsDatagram(this.firstUnacknowledged);
+		long timeout = this.peer.probeTimeoutNanos() << (waiting ? 10 : Math.min(this.probesWithoutProgress / 2, 10));
 		this.nextProbeAtNanos = now
 				+ Math.min(timeout, Math.max(MAX_PROBE_TIMEOUT_NANOS, this.peer.probeTimeoutNanos()));
 		this.probesWithoutProgress++;
