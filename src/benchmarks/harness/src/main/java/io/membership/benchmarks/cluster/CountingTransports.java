@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Counts the traffic of the members: packets when they are passed to the transport, and
  * streams in both directions at the connecting side, so that each exchange counts once. A
  * request or a reply counts as one segment, because loopback's segments are that large.
+ * So does a packet on a link, whose greeting and acknowledgments are not counted.
  */
 public final class CountingTransports implements TransportFactory {
 
@@ -107,6 +108,35 @@ public final class CountingTransports implements TransportFactory {
 				@Override
 				public void failed(Throwable cause) {
 					callback.failed(cause);
+				}
+			});
+		}
+
+		@Override
+		public void sendOnLink(String member, InetSocketAddress to, LinkTransfer transfer) {
+			this.transport.sendOnLink(member, to, new LinkTransfer() {
+				@Override
+				public byte[] greeting() {
+					return transfer.greeting();
+				}
+
+				@Override
+				public byte @Nullable [] packet() {
+					byte[] packet = transfer.packet();
+					if (packet != null) {
+						count(packet);
+					}
+					return packet;
+				}
+
+				@Override
+				public void acknowledged() {
+					transfer.acknowledged();
+				}
+
+				@Override
+				public void failed(Throwable cause) {
+					transfer.failed(cause);
 				}
 			});
 		}
