@@ -19,7 +19,7 @@ final class Memory implements Checker {
 	 * message with the overhead of its segments: a buffer completes a message that it has
 	 * begun, and retains it for a failed member.
 	 */
-	private static final long SEND_BUFFERS = 2 * (128 + 2) * 1024 + Topic.MAX_MESSAGE_BYTES * 5L / 4;
+	private static final long SEND_BUFFERS = 2 * (128 + 60) * 1024 + Topic.MAX_MESSAGE_BYTES * 5L / 4;
 
 	private final CampaignCluster cluster;
 

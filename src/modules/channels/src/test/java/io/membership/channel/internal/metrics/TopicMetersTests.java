@@ -64,7 +64,10 @@ class TopicMetersTests {
 
 	private void packetLossCausesRetransmissionsButNoLostMessages() {
 		this.cluster.loss(0.2);
-		send(50, 1000);
+		for (int i = 0; i < 50; i++) {
+			send(1, 1000);
+			this.cluster.advance(Duration.ofMillis(1));
+		}
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(value(this.sender, "retransmits")).isPositive();
 		assertThat(value(this.receiver, "undelivered", "reason", "lost")).isZero();

@@ -22,6 +22,7 @@ import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.QueueKind;
+import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
@@ -136,12 +137,21 @@ class TopicTests {
 	@Test
 	void aSenderThatPausesInTheMiddleOfALargeMessageDoesNotBlockThoseOfOthers() {
 		start(3, 1, 16 << 20);
+		get(0).send(1, 3000);
+		awaitFlush(Duration.ofSeconds(1));
+		// These leave too little of the window for the whole large message.
+		for (int i = 0; i < 20; i++) {
+			get(0).send(1, 10);
+			this.cluster.advance(Duration.ofNanos(1000));
+		}
 		get(0).send(1, 1 << 20);
-		this.cluster.advance(Duration.ofMillis(3));
+		this.cluster.advance(Duration.ofNanos(100_000));
 		get(0).member.pause(Duration.ofSeconds(3));
 		get(1).send(3, 1 << 20);
 		this.cluster.awaitAsserted(() -> assertThat(get(2).from(1)).hasSize(3), Duration.ofMillis(2900));
-		assertThat(get(2).from(0)).isEmpty();
+		assertThat(get(2).from(0)).hasSize(21);
+		MemoryBudget memory = InternalMemberlist.of(get(2).member.memberlist()).memory();
+		assertThat(memory.share(MemoryBudget.Use.TOPIC_REASSEMBLY).used()).isEqualTo(1 << 20);
 		assertThat(get(2).lost).isZero();
 	}
 
