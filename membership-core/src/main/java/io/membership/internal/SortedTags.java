@@ -3,9 +3,12 @@ package io.membership.internal;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
@@ -36,6 +39,32 @@ public final class SortedTags extends AbstractMap<String, String> {
 		return tags.isEmpty() ? Map.of() : new SortedTags(tags);
 	}
 
+	/** Returns a test for tags that include the required ones. It allocates nothing. */
+	public static Predicate<Map<String, String>> including(Map<String, String> required) {
+		List<Entry<String, String>> entries = List.copyOf(required.entrySet());
+		return (tags) -> {
+			for (int i = 0; i < entries.size(); i++) {
+				String value = tags.get(entries.get(i).getKey());
+				if (value == null || !value.equals(entries.get(i).getValue())) {
+					return false;
+				}
+			}
+			return true;
+		};
+	}
+
+	@Override
+	public boolean containsKey(@Nullable Object name) {
+		return get(name) != null;
+	}
+
+	@Override
+	public void forEach(BiConsumer<? super String, ? super String> action) {
+		for (int i = 0; i < this.namesAndValues.length; i += 2) {
+			action.accept(this.namesAndValues[i], this.namesAndValues[i + 1]);
+		}
+	}
+
 	@Override
 	public @Nullable String get(@Nullable Object name) {
 		for (int i = 0; i < this.namesAndValues.length; i += 2) {
@@ -54,6 +83,12 @@ public final class SortedTags extends AbstractMap<String, String> {
 			@Override
 			public Iterator<Entry<String, String>> iterator() {
 				return IntStream.range(0, size()).mapToObj((i) -> Map.entry(texts[2 * i], texts[2 * i + 1])).iterator();
+			}
+
+			@Override
+			public boolean contains(@Nullable Object entry) {
+				return entry instanceof Entry<?, ?> tag && tag.getValue() != null
+						&& tag.getValue().equals(get(tag.getKey()));
 			}
 
 			@Override

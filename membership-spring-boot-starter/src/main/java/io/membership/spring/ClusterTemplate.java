@@ -5,11 +5,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.gossip.Membership;
+import io.membership.internal.SortedTags;
 import io.membership.spring.event.MemberEvent;
 import io.membership.spring.internal.DefaultClusterTemplate;
 import io.membership.spring.internal.PayloadConverter;
@@ -89,7 +91,8 @@ public interface ClusterTemplate {
 	 * @return an immutable snapshot, sorted by name
 	 */
 	default List<ClusterMember> members(Map<String, String> tags) {
-		return members().stream().filter((member) -> member.tags().entrySet().containsAll(tags.entrySet())).toList();
+		Predicate<Map<String, String>> matches = SortedTags.including(tags);
+		return members().stream().filter((member) -> matches.test(member.tags())).toList();
 	}
 
 	/**

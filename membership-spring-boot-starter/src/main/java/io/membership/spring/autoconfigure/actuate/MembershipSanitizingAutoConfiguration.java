@@ -1,6 +1,7 @@
 package io.membership.spring.autoconfigure.actuate;
 
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 import io.membership.internal.Secrets;
 
@@ -21,6 +22,10 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnClass(SanitizingFunction.class)
 public final class MembershipSanitizingAutoConfiguration {
 
+	private static final Pattern NOT_A_LETTER = Pattern.compile("[^a-z]");
+
+	private static final Pattern TAG_OR_METADATA = Pattern.compile("membership(servicesregistration)?(tags|metadata)");
+
 	@Bean
 	@ConditionalOnMissingBean(name = "membershipKeysSanitizingFunction")
 	SanitizingFunction membershipKeysSanitizingFunction() {
@@ -30,8 +35,8 @@ public final class MembershipSanitizingAutoConfiguration {
 
 	/** Matches property names in the notation of a file, or of the environment. */
 	private static boolean isSecretProperty(String name, String value) {
-		String letters = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
-		if (letters.matches("membership(servicesregistration)?(tags|metadata).*")) {
+		String letters = NOT_A_LETTER.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
+		if (TAG_OR_METADATA.matcher(letters).lookingAt()) {
 			return Secrets.isSecret(name, value);
 		}
 		return letters.startsWith("membership") && (letters.contains("encryptionkey") || letters.contains("rpcauthkey")

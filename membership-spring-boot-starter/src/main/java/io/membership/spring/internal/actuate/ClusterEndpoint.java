@@ -5,17 +5,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
+import io.membership.internal.SortedTags;
 import io.membership.spring.actuate.ClusterEndpointContributor;
 import io.membership.spring.internal.LocalNode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -74,12 +78,18 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 		Set<String> statuses = StatusFilter.parse(status, STATUSES);
 		Map<String, Object> sections = new LinkedHashMap<>();
 		this.contributors.forEach((contributor) -> contributor.contribute(sections));
+		UnaryOperator<Map<String, String>> mask = this.sanitizer.forOneReply();
+		Predicate<Map<String, String>> hasTags = SortedTags.including(tags);
+		// The filter sees the masked values, so that it cannot be used to guess a secret.
+		// Unless it asks for the mask itself, only members with the tags need masking.
+		boolean asksForMask = tags.containsValue(SanitizableData.SANITIZED_VALUE);
 		List<MemberDescriptor> members = this.node.membership()
 			.allMembers()
 			.stream()
+			.filter((member) -> tags.isEmpty()
+					|| ((asksForMask || hasTags.test(member.tags())) && hasTags.test(mask.apply(member.tags()))))
 			.filter((member) -> statuses.contains(MemberDescriptor.formatStatus(member.status())))
-			.filter((member) -> tags.isEmpty() || mask(member.tags()).entrySet().containsAll(tags.entrySet()))
-			.map((member) -> MemberDescriptor.of(this.node, member, this.sanitizer,
+			.map((member) -> MemberDescriptor.of(this.node, member, mask,
 					Boolean.TRUE.equals(coordinates) ? findCoordinate(member) : null, null))
 			.toList();
 		return ClusterDescriptor.of(this.node, members, sections);
@@ -100,7 +110,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 	@ReadOperation
 	public @Nullable MemberDescriptor member(@Selector(match = Match.ALL_REMAINING) String... name) {
 		return this.node.member(String.join("/", name))
-			.map((member) -> MemberDescriptor.of(this.node, member, this.sanitizer, null,
+			.map((member) -> MemberDescriptor.of(this.node, member, this::mask, null,
 					MemberDescriptor.Protocol.of(this.node, member)))
 			.orElse(null);
 	}

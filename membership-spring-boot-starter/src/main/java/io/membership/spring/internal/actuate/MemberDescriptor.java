@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 import io.membership.Addresses;
 import io.membership.ClusterMember;
@@ -42,7 +43,7 @@ public record MemberDescriptor(String name, String address, String status, Strin
 
 	private static final double NANOS_PER_MILLI = 1e6;
 
-	static MemberDescriptor of(LocalNode node, ClusterMember member, TagSanitizer sanitizer,
+	static MemberDescriptor of(LocalNode node, ClusterMember member, UnaryOperator<Map<String, String>> mask,
 			@Nullable List<Double> coordinate, @Nullable Protocol protocol) {
 		boolean serf = node.cluster().isPresent();
 		PayloadText metadata = serf ? null
@@ -50,7 +51,7 @@ public record MemberDescriptor(String name, String address, String status, Strin
 		Instant reapAt = MemberDetails.of(member).reapAt();
 		// Timestamps are strings, because Gson cannot write an Instant.
 		return new MemberDescriptor(member.name(), Addresses.format(member.address()), formatStatus(member.status()),
-				member.since().toString(), serf ? sanitizer.sanitize(member.tags()) : null,
+				member.since().toString(), serf ? mask.apply(member.tags()) : null,
 				(metadata != null) ? metadata.maskedText() : null, (metadata != null) ? metadata.encoding() : null,
 				(member.status() == MemberStatus.FAILED) ? member.failureConfirmed() : null,
 				(reapAt != null) ? reapAt.toString() : null,

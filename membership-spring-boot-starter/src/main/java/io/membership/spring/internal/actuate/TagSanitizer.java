@@ -1,8 +1,10 @@
 package io.membership.spring.internal.actuate;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 import io.membership.internal.Secrets;
 
@@ -25,10 +27,26 @@ public final class TagSanitizer {
 	}
 
 	Map<String, String> sanitize(Map<String, String> tags) {
-		Map<String, String> sanitized = new TreeMap<>();
-		tags.forEach((name, value) -> sanitized.put(name, String
-			.valueOf(this.sanitizer.sanitize(new SanitizableData(null, "membership.tags." + name, value), true))));
-		return Secrets.mask(sanitized);
+		return forOneReply().apply(tags);
+	}
+
+	/**
+	 * Returns a sanitizer that checks each distinct tag once, because most members have
+	 * the same tags. It is not thread-safe.
+	 */
+	UnaryOperator<Map<String, String>> forOneReply() {
+		Map<Map.Entry<String, String>, String> checked = new HashMap<>();
+		return (tags) -> {
+			Map<String, String> sanitized = new TreeMap<>();
+			tags.forEach((name, value) -> sanitized.put(name,
+					checked.computeIfAbsent(Map.entry(name, value), (tag) -> sanitize(tag.getKey(), tag.getValue()))));
+			return sanitized;
+		};
+	}
+
+	private String sanitize(String name, String value) {
+		return Secrets.mask(name, String
+			.valueOf(this.sanitizer.sanitize(new SanitizableData(null, "membership.tags." + name, value), true)));
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
+import io.membership.internal.SortedTags;
 import io.membership.internal.runtime.StableHash;
 
 /**
@@ -35,7 +36,7 @@ final class Rendezvous {
 	 * @param tags tags that an owner must have
 	 */
 	Rendezvous(List<ClusterMember> knownMembers, Map<String, String> tags) {
-		this(knownMembers, (member) -> isEligible(member, tags));
+		this(knownMembers, isEligible(SortedTags.including(tags)));
 	}
 
 	private Rendezvous(List<ClusterMember> knownMembers, Predicate<ClusterMember> filter) {
@@ -53,8 +54,8 @@ final class Rendezvous {
 		return new Rendezvous(candidates, (member) -> true);
 	}
 
-	private static boolean isEligible(ClusterMember member, Map<String, String> tags) {
-		return member.status().isEligibleForWork() && member.tags().entrySet().containsAll(tags.entrySet());
+	private static Predicate<ClusterMember> isEligible(Predicate<Map<String, String>> hasTags) {
+		return (member) -> member.status().isEligibleForWork() && hasTags.test(member.tags());
 	}
 
 	/** Returns whether this was built from this very list. */
