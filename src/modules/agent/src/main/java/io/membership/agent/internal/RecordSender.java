@@ -23,16 +23,23 @@ final class RecordSender {
 
 	private final ClientProblemLogger problemLogger;
 
+	private final StalledClients stalledClients;
+
 	private final Set<RecordBuffer> buffers = ConcurrentHashMap.newKeySet();
 
 	private final AtomicLong bufferedBytes = new AtomicLong();
 
 	private final AtomicBoolean drainScheduled = new AtomicBoolean();
 
-	RecordSender(Channel channel, RpcServerConfig.Limits limits, ClientProblemLogger problemLogger) {
+	RecordSender(Channel channel, RpcContext context) {
 		this.channel = channel;
-		this.limits = limits;
-		this.problemLogger = problemLogger;
+		this.limits = context.config().limits();
+		this.problemLogger = context.problemLogger();
+		this.stalledClients = context.stalledClients();
+	}
+
+	long bufferedBytes() {
+		return this.bufferedBytes.get();
 	}
 
 	/** Creates a buffer with the default capacity. */
@@ -69,6 +76,9 @@ final class RecordSender {
 			turn.removeIf((buffer) -> !sendNextRecord(buffer));
 		}
 		this.channel.flush();
+		if (!this.channel.isWritable()) {
+			this.stalledClients.enforceLimit();
+		}
 	}
 
 	private boolean sendNextRecord(RecordBuffer buffer) {

@@ -27,7 +27,7 @@ final class RpcCommands {
 	private final RecordSender recordSender;
 
 	RpcCommands(RpcContext context, Channel channel) {
-		this.recordSender = new RecordSender(channel, context.config().limits(), context.problemLogger());
+		this.recordSender = new RecordSender(channel, context);
 		this.clusterCommands = new ClusterCommands(context);
 		this.infoCommands = new InfoCommands(context);
 		this.keyCommands = new KeyCommands(context);
@@ -78,6 +78,10 @@ final class RpcCommands {
 	/** Resumes sending when the client reads again. */
 	void onWritable() {
 		this.recordSender.drain();
+	}
+
+	long bufferedBytes() {
+		return this.recordSender.bufferedBytes();
 	}
 
 	void close() {

@@ -11,9 +11,11 @@ package io.membership.agent.internal;
  * @param authThrottle the keys that wait because their address has presented too many
  * wrong ones
  * @param problemLogger logs client errors
+ * @param stalledClients the clients that do not read
  */
 record RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config,
-		AuthFailureCounter authFailures, AuthThrottle authThrottle, ClientProblemLogger problemLogger) {
+		AuthFailureCounter authFailures, AuthThrottle authThrottle, ClientProblemLogger problemLogger,
+		StalledClients stalledClients) {
 
 	RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config) {
 		this(target, log, application, config,
@@ -22,7 +24,8 @@ record RpcContext(RpcTarget target, AgentLog log, RpcApplication application, Rp
 
 	private RpcContext(RpcTarget target, AgentLog log, RpcApplication application, RpcServerConfig config,
 			AuthFailureCounter authFailures) {
-		this(target, log, application, config, authFailures, new AuthThrottle(authFailures), new ClientProblemLogger());
+		this(target, log, application, config, authFailures, new AuthThrottle(authFailures), new ClientProblemLogger(),
+				new StalledClients());
 	}
 
 }

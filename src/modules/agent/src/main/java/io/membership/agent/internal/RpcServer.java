@@ -32,8 +32,9 @@ import org.slf4j.LoggerFactory;
  * <p>
  * Uses one daemon thread and never blocks it. The server disconnects a client that sends
  * malformed, oversized or stalled requests; a client that reads too slowly loses records
- * of its streams, and one that stops reading is disconnected. The cluster and other
- * clients are not affected. Thread-safe.
+ * of its streams, and one that stops reading is disconnected after a timeout, or earlier
+ * if {@link StalledClients} need too much memory. The cluster and other clients are not
+ * affected. Thread-safe.
  */
 public final class RpcServer implements AutoCloseable {
 

@@ -35,11 +35,15 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcSession.class);
 
+	private static final String STALLED = "does not read its replies and is disconnected";
+
 	private final RpcServerConfig.Limits limits;
 
 	private final ClientProblemLogger problemLogger;
 
 	private final AuthThrottle authThrottle;
+
+	private final StalledClients stalledClients;
 
 	private final Channel channel;
 
@@ -65,6 +69,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		this.limits = context.config().limits();
 		this.problemLogger = context.problemLogger();
 		this.authThrottle = context.authThrottle();
+		this.stalledClients = context.stalledClients();
 		this.channel = channel;
 		this.authenticator = new RpcAuthenticator(context.config(), context.authFailures(), channel.remoteAddress());
 		this.commands = new RpcCommands(context, channel);
@@ -270,6 +275,20 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		if (reply.closesConnection()) {
 			written.addListener(ChannelFutureListener.CLOSE);
 		}
+		if (!this.channel.isWritable()) {
+			this.stalledClients.enforceLimit();
+		}
+	}
+
+	/** Returns the bytes that wait for a client whose socket is full. */
+	long unsentBytes() {
+		// A closed channel has released its bytes, but never becomes writable.
+		return this.channel.isOpen() ? this.channel.bytesBeforeWritable()
+				+ this.channel.config().getWriteBufferLowWaterMark() + this.commands.bufferedBytes() : 0;
+	}
+
+	void disconnectStalledClient() {
+		disconnect(STALLED, "");
 	}
 
 	private static void runSentCallback(RpcReply reply) {
@@ -296,12 +315,13 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 	public void channelWritabilityChanged(ChannelHandlerContext handler) {
 		if (this.channel.isWritable()) {
 			this.blockedWriteTimer = cancelTimer(this.blockedWriteTimer);
+			this.stalledClients.remove(this);
 			this.commands.onWritable();
 			processRequests();
 		}
 		else if (this.blockedWriteTimer == null) {
-			this.blockedWriteTimer = scheduleDisconnect(this.limits.stallTimeout(),
-					"does not read its replies and is disconnected");
+			this.stalledClients.add(this);
+			this.blockedWriteTimer = scheduleDisconnect(this.limits.stallTimeout(), STALLED);
 		}
 	}
 
@@ -311,6 +331,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		this.authenticationTimer = cancelTimer(this.authenticationTimer);
 		this.requestTimer = cancelTimer(this.requestTimer);
 		this.blockedWriteTimer = cancelTimer(this.blockedWriteTimer);
+		this.stalledClients.remove(this);
 		this.commands.close();
 		logger.debug("RPC client {} has disconnected", Addresses.format(this.channel.remoteAddress()));
 	}
