@@ -53,6 +53,8 @@ final class Guard implements MethodInterceptor {
 
 	private final Map<String, TriggerInterceptor> triggerInterceptorsByBean = new ConcurrentHashMap<>();
 
+	private final TaskIndex taskIndex = new TaskIndex();
+
 	private volatile @Nullable ScheduledTaskRegistrar registrar;
 
 	private @Nullable Thread ownershipWatcher;
@@ -169,11 +171,13 @@ final class Guard implements MethodInterceptor {
 
 	void setTaskRegistrar(ScheduledTaskRegistrar registrar) {
 		this.registrar = registrar;
+		this.taskIndex.invalidate();
 	}
 
 	/** Creates the advice that recognizes the scheduler's calls of a bean. */
 	TriggerInterceptor createTriggerInterceptor(String bean, Class<?> type, Supplier<List<Task>> tasks) {
-		TriggerInterceptor interceptor = new TriggerInterceptor(tasks, (invoked, schedules) -> {
+		this.taskIndex.invalidate();
+		TriggerInterceptor interceptor = new TriggerInterceptor(tasks, this.taskIndex, (invoked, schedules) -> {
 			Method method = AopUtils.getMostSpecificMethod(invoked, type);
 			boolean skip = JobMethods.annotationOf(method).skipIfMissed();
 			return new ScheduledRuns(getOrRegisterJob(method), bean + "." + method.getName(), skip, schedules,

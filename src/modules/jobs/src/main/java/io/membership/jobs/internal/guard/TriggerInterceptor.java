@@ -45,11 +45,14 @@ final class TriggerInterceptor implements MethodInterceptor {
 
 	private final Supplier<List<Task>> scheduledTasks;
 
+	private final TaskIndex taskIndex;
+
 	private final BiFunction<Method, List<Task>, ScheduledRuns> scheduledRunsFactory;
 
-	TriggerInterceptor(Supplier<List<Task>> scheduledTasks,
+	TriggerInterceptor(Supplier<List<Task>> scheduledTasks, TaskIndex taskIndex,
 			BiFunction<Method, List<Task>, ScheduledRuns> scheduledRunsFactory) {
 		this.scheduledTasks = scheduledTasks;
+		this.taskIndex = taskIndex;
 		this.scheduledRunsFactory = scheduledRunsFactory;
 	}
 
@@ -81,8 +84,9 @@ final class TriggerInterceptor implements MethodInterceptor {
 	 * @return whether it is tracked
 	 */
 	boolean trackMethod(Object proxy, Method method) {
-		if (hasTask(proxy, method)) {
-			this.trackedMethods.computeIfAbsent(method.getName(), (name) -> createTrackedMethod(proxy, method));
+		List<Task> schedules = this.taskIndex.find(describeTask(proxy, method), this.scheduledTasks);
+		if (!schedules.isEmpty()) {
+			track(proxy, method, schedules);
 		}
 		return this.trackedMethods.containsKey(method.getName());
 	}
@@ -92,28 +96,36 @@ final class TriggerInterceptor implements MethodInterceptor {
 	 * expression disabled.
 	 */
 	boolean hasTask(Object proxy, Method method) {
-		return !findScheduledTasks(proxy, method).isEmpty();
+		return !this.taskIndex.find(describeTask(proxy, method), this.scheduledTasks).isEmpty();
 	}
 
 	/** A bean that is created after startup is tracked from its first execution on. */
 	private @Nullable TrackedMethod findOrTrackMethod(Object proxy, Method method) {
-		if (!this.trackedMethods.containsKey(method.getName()) && findScheduledTasks(proxy, method).stream()
-			.anyMatch((task) -> task.getLastExecutionOutcome().status() == Status.STARTED)) {
-			trackMethod(proxy, method);
+		if (!this.trackedMethods.containsKey(method.getName())) {
+			// Bypass the index, because another thread may be scheduling a bean.
+			String description = describeTask(proxy, method);
+			List<Task> schedules = this.scheduledTasks.get()
+				.stream()
+				.filter((task) -> description.equals(task.toString()))
+				.toList();
+			if (schedules.stream().anyMatch((task) -> task.getLastExecutionOutcome().status() == Status.STARTED)) {
+				track(proxy, method, schedules);
+			}
 		}
 		return this.trackedMethods.get(method.getName());
 	}
 
 	/** A task reveals its method only through its description. */
-	private List<Task> findScheduledTasks(Object proxy, Method method) {
-		String description = KotlinDetector.isSuspendingFunction(method)
-				? proxy.getClass().getName() + "." + method.getName()
+	private static String describeTask(Object proxy, Method method) {
+		return KotlinDetector.isSuspendingFunction(method) ? proxy.getClass().getName() + "." + method.getName()
 				: new ScheduledMethodRunnable(proxy, method).toString();
-		return this.scheduledTasks.get().stream().filter((task) -> description.equals(task.toString())).toList();
 	}
 
-	private TrackedMethod createTrackedMethod(Object proxy, Method method) {
-		List<Task> schedules = findScheduledTasks(proxy, method);
+	private void track(Object proxy, Method method, List<Task> schedules) {
+		this.trackedMethods.computeIfAbsent(method.getName(), (name) -> createTrackedMethod(proxy, method, schedules));
+	}
+
+	private TrackedMethod createTrackedMethod(Object proxy, Method method, List<Task> schedules) {
 		String qualifier = (schedules.get(0).getRunnable() instanceof SchedulingAwareRunnable runnable)
 				? runnable.getQualifier() : null;
 		return new TrackedMethod(proxy, method, qualifier, schedules,
