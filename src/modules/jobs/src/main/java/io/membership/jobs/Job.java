@@ -76,7 +76,7 @@ public final class Job {
 			return Optional.empty();
 		}
 		if (this.openRuns.getAndIncrement() == 0) {
-			current.broadcastReportSoon();
+			current.broadcastReportSoon(this);
 		}
 		return Optional.of(new Run(current));
 	}

@@ -7,20 +7,23 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.gossip.Membership;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.InternalMembership;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.StableHash;
 import io.membership.internal.wire.ByteReader;
 import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +33,10 @@ import org.jspecify.annotations.Nullable;
  * and the higher version wins. Confined to the event loop, except for {@link #reportOf}.
  * <pre>
  *  01 | count, (task, time of the last run)... | (member, run id, version, quorum, count, (job, running)...)...
- * </pre>
+ *  02 | count, (task, time of the last run)... | member, run id, version, base version, count, running job...
+ * </pre> The second form is an update, which keeps the cost of a run independent of the
+ * number of jobs. It is only broadcast. Its receiver rebuilds the whole report, so all
+ * members have the same snapshot, including those that do not support updates.
  */
 final class MemberReports implements ReplicatedState {
 
@@ -38,6 +44,8 @@ final class MemberReports implements ReplicatedState {
 	static final int MAX_JOBS = 1000;
 
 	private static final int FORMAT_VERSION = 1;
+
+	private static final int FORMAT_UPDATE = 2;
 
 	private static final int MAX_NAME_BYTES = 255;
 
@@ -56,10 +64,16 @@ final class MemberReports implements ReplicatedState {
 	 * @param runId the run of the member that wrote it
 	 * @param version a time in epoch milliseconds that increases with each change
 	 * @param quorum its quorum, without the grace period
-	 * @param runningByJobHash whether it is running each of its jobs, by the hash of the
-	 * key
+	 * @param jobs the hashes of the keys of its jobs
+	 * @param running those that it is running
 	 */
-	record Report(long runId, long version, QuorumState quorum, SortedMap<Long, Boolean> runningByJobHash) {
+	record Report(long runId, long version, QuorumState quorum, SortedSet<Long> jobs, SortedSet<Long> running) {
+
+		/** Returns {@code null} if the member does not have the job. */
+		@Nullable Boolean isRunning(long job) {
+			return this.jobs.contains(job) ? this.running.contains(job) : null;
+		}
+
 	}
 
 	private final InternalMembership membership;
@@ -73,10 +87,21 @@ final class MemberReports implements ReplicatedState {
 
 	private final Set<String> knownMembers = new HashSet<>();
 
+	private final Set<String> presentPeers = new HashSet<>();
+
 	private @Nullable Report localReport;
 
 	/** The version that this member's next report must exceed. */
 	private long localVersion;
+
+	/**
+	 * The version of the last whole report that this member has broadcast; 0 if a peer
+	 * may have missed it.
+	 */
+	private long baseVersion;
+
+	private Consumer<String> fetchReportsFrom = (member) -> {
+	};
 
 	MemberReports(Membership membership, LastRuns lastRuns) {
 		this.membership = InternalMembership.of(membership);
@@ -99,7 +124,7 @@ final class MemberReports implements ReplicatedState {
 
 	/** Returns the hashes of the jobs in this member's latest report. */
 	Set<Long> localJobs() {
-		return (this.localReport != null) ? this.localReport.runningByJobHash().keySet() : Set.of();
+		return (this.localReport != null) ? this.localReport.jobs() : Set.of();
 	}
 
 	/** Returns the names of the members that report that they have no quorum. */
@@ -117,20 +142,76 @@ final class MemberReports implements ReplicatedState {
 	 */
 	void broadcastChanges(StateChannel channel, QuorumState quorum, Collection<Job> jobs, boolean reportEndedRuns) {
 		Report before = this.localReport;
-		SortedMap<Long, Boolean> running = new TreeMap<>();
+		SortedSet<Long> hashes = new TreeSet<>();
+		SortedSet<Long> running = new TreeSet<>();
 		if (before != null && !reportEndedRuns) {
-			running.putAll(before.runningByJobHash());
+			hashes.addAll(before.jobs());
+			running.addAll(before.running());
 		}
-		jobs.forEach((job) -> running.merge(hash(job.key()), job.isRunning(), Boolean::logicalOr));
-		Map<String, Report> changed = Map.of();
+		for (Job job : jobs) {
+			hashes.add(hash(job.key()));
+			if (job.isRunning()) {
+				running.add(hash(job.key()));
+			}
+		}
 		if (before == null || before.version() < this.localVersion || before.quorum() != quorum
-				|| !before.runningByJobHash().equals(running)) {
-			this.localVersion = Math.max(this.localVersion + 1, nowEpochMillis());
-			this.localReport = new Report(this.membership.runId(), this.localVersion, quorum, running);
-			changed = Map.of(this.membership.name(), this.localReport);
-			this.reports.putAll(changed);
+				|| !before.jobs().equals(hashes)) {
+			this.baseVersion = 0;
+			broadcastReport(channel, quorum, hashes, running);
 		}
-		broadcastRuns(channel, changed);
+		else if (!before.running().equals(running)) {
+			broadcastReport(channel, quorum, before.jobs(), running);
+		}
+		else {
+			broadcastRuns(channel, Map.of());
+		}
+	}
+
+	/**
+	 * Broadcasts that a run has started, without looking at the other jobs.
+	 * @return {@code false} if this needs {@link #broadcastChanges} instead
+	 */
+	boolean tryBroadcastStart(StateChannel channel, Job job) {
+		Report before = this.localReport;
+		long hash = hash(job.key());
+		if (before == null || before.version() < this.localVersion || !before.jobs().contains(hash)) {
+			return false;
+		}
+		SortedSet<Long> running = new TreeSet<>(before.running());
+		if (job.isRunning() && running.add(hash)) {
+			broadcastReport(channel, before.quorum(), before.jobs(), running);
+		}
+		return true;
+	}
+
+	private void broadcastReport(StateChannel channel, QuorumState quorum, SortedSet<Long> jobs,
+			SortedSet<Long> running) {
+		String name = this.membership.name();
+		this.fetchReportsFrom = channel::exchangeSoon;
+		this.localVersion = Math.max(this.localVersion + 1, nowEpochMillis());
+		Report report = new Report(this.membership.runId(), this.localVersion, quorum, jobs, running);
+		this.localReport = report;
+		this.reports.put(name, report);
+		if (this.baseVersion != 0 && this.knownMembers.stream().noneMatch(this::needsWholeReports)) {
+			channel.broadcast(encodeUpdate(this.lastRuns.takeUnsent(), name, report, this.baseVersion));
+		}
+		else {
+			this.baseVersion = report.version();
+			broadcastRuns(channel, Map.of(name, report));
+		}
+	}
+
+	/**
+	 * Returns whether a peer receives broadcasts, but has not announced updates. A failed
+	 * peer counts too, because it receives them when it returns.
+	 */
+	private boolean needsWholeReports(String peer) {
+		if (!(this.membership.memberlist().gossipMember(peer).orElse(null) instanceof DefaultMember member)) {
+			return false;
+		}
+		int capabilities = member.state().extensions();
+		return (capabilities & Message.Alive.CAPABILITY_LINKS) == 0
+				&& ((capabilities & Message.Alive.CAPABILITY_CHANNELS) != 0 || this.reports.containsKey(peer));
 	}
 
 	/**
@@ -148,13 +229,25 @@ final class MemberReports implements ReplicatedState {
 		return encode(this.lastRuns.all(), this.reports);
 	}
 
-	private static byte[] encode(Map<Long, Long> runs, Map<String, Report> reports) {
-		ByteWriter out = new ByteWriter().u8(FORMAT_VERSION).varint(runs.size());
+	private static ByteWriter beginMessage(int format, Map<Long, Long> runs) {
+		ByteWriter out = new ByteWriter().u8(format).varint(runs.size());
 		runs.forEach((task, time) -> out.varint(task).varint(time));
+		return out;
+	}
+
+	static byte[] encodeUpdate(Map<Long, Long> runs, String member, Report report, long baseVersion) {
+		ByteWriter out = beginMessage(FORMAT_UPDATE, runs).text(member).varint(report.runId());
+		out.varint(report.version()).varint(baseVersion).varint(report.running().size());
+		report.running().forEach(out::varint);
+		return out.toByteArray();
+	}
+
+	private static byte[] encode(Map<Long, Long> runs, Map<String, Report> reports) {
+		ByteWriter out = beginMessage(FORMAT_VERSION, runs);
 		reports.forEach((member, report) -> {
 			out.text(member).varint(report.runId()).varint(report.version());
-			out.u8(QUORUM_STATES_BY_CODE.indexOf(report.quorum())).varint(report.runningByJobHash().size());
-			report.runningByJobHash().forEach((job, running) -> out.varint(job).u8(running ? 1 : 0));
+			out.u8(QUORUM_STATES_BY_CODE.indexOf(report.quorum())).varint(report.jobs().size());
+			report.jobs().forEach((job) -> out.varint(job).u8(report.running().contains(job) ? 1 : 0));
 		});
 		return out.toByteArray();
 	}
@@ -169,7 +262,8 @@ final class MemberReports implements ReplicatedState {
 		int future = 0;
 		try {
 			ByteReader in = new ByteReader(change, 0);
-			if (in.u8() != FORMAT_VERSION) {
+			int format = in.u8();
+			if (format != FORMAT_VERSION && format != FORMAT_UPDATE) {
 				throw new IllegalArgumentException("Unknown format of the job reports of other members");
 			}
 			for (int left = in.boundedVarint(LastRuns.CAPACITY); left > 0; left--) {
@@ -184,7 +278,10 @@ final class MemberReports implements ReplicatedState {
 			}
 			while (!in.isAtEnd()) {
 				String member = in.text(MAX_NAME_BYTES);
-				Report report = readReport(in);
+				Report report = (format == FORMAT_UPDATE) ? readUpdate(member, in) : readReport(in);
+				if (report == null) {
+					continue;
+				}
 				if (Long.compareUnsigned(report.version(), latest) > 0) {
 					future++;
 				}
@@ -206,11 +303,39 @@ final class MemberReports implements ReplicatedState {
 		long runId = in.varint();
 		long version = in.varint();
 		QuorumState quorum = QUORUM_STATES_BY_CODE.get(in.boundedVarint(QUORUM_STATES_BY_CODE.size() - 1));
-		SortedMap<Long, Boolean> jobs = new TreeMap<>();
+		Report report = new Report(runId, version, quorum, new TreeSet<>(), new TreeSet<>());
 		for (int left = in.boundedVarint(MAX_JOBS); left > 0; left--) {
-			jobs.put(in.varint(), in.u8() != 0);
+			long job = in.varint();
+			report.jobs().add(job);
+			if (in.u8() != 0) {
+				report.running().add(job);
+			}
 		}
-		return new Report(runId, version, quorum, jobs);
+		return report;
+	}
+
+	/**
+	 * Returns the report that an update describes. Any report since its base has the
+	 * right quorum and jobs, so a missed update does not matter. Without such a report,
+	 * fetches one and returns {@code null}.
+	 */
+	private @Nullable Report readUpdate(String member, ByteReader in) throws WireException {
+		long runId = in.varint();
+		long version = in.varint();
+		long base = in.varint();
+		SortedSet<Long> running = new TreeSet<>();
+		for (int left = in.boundedVarint(MAX_JOBS); left > 0; left--) {
+			running.add(in.varint());
+		}
+		Report known = this.reports.getOrDefault(member, this.reportsOfUnknownMembers.get(member));
+		if (known == null || known.runId() != runId || known.version() < base) {
+			if (known == null || known.version() < version) {
+				this.fetchReportsFrom.accept(member);
+			}
+			return null;
+		}
+		running.retainAll(known.jobs());
+		return new Report(runId, version, known.quorum(), known.jobs(), running);
 	}
 
 	private void mergeReport(String member, Report report) {
@@ -244,6 +369,13 @@ final class MemberReports implements ReplicatedState {
 	public void memberChanged(ClusterMember member, boolean known) {
 		if (member.name().equals(this.membership.name())) {
 			return;
+		}
+		if (!known || !member.isPresent()) {
+			this.presentPeers.remove(member.name());
+		}
+		else if (this.presentPeers.add(member.name())) {
+			// It may lack the base of an update, and would learn of the next run late.
+			this.baseVersion = 0;
 		}
 		if (!known || member.hasLeft()) {
 			this.knownMembers.remove(member.name());
