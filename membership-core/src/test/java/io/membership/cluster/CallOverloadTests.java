@@ -1,13 +1,20 @@
 package io.membership.cluster;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.runtime.Transport;
 import io.membership.simulation.LinkConditions;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.SteadyLoad;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -17,17 +24,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** More large calls than the streams to a distant member can carry. */
+/** More large calls than the link to a distant member can carry. */
 class CallOverloadTests extends ClusterScenario {
 
 	private static final Duration ONE_WAY = Duration.ofMillis(100);
 
 	private static final Duration TIMEOUT = Duration.ofMillis(3200);
 
-	private static final int STREAMS = 16;
-
-	/** Calls per second, because a simulated stream lasts about five one-way trips. */
-	private static final int CAPACITY = 2 * STREAMS;
+	/** Messages per second. */
+	private static final int CAPACITY = 32;
 
 	private final List<CompletableFuture<?>> responses = new ArrayList<>();
 
@@ -35,6 +40,8 @@ class CallOverloadTests extends ClusterScenario {
 
 	@BeforeEach
 	void formDistantMembers() {
+		InternalSimulation.of(this.simulation)
+			.decorateTransports((real) -> (options) -> withSlowLinks(real.bind(options)));
 		form(2);
 		this.simulation.network().conditions(LinkConditions.GOOD.withLatency(ONE_WAY, ONE_WAY));
 	}
@@ -72,7 +79,7 @@ class CallOverloadTests extends ClusterScenario {
 	@CsvSource({ "10, 2000", "2000, 10" })
 	void laterCallsDoNotStarveABurstWithinTheCapacity(int requestSize, int answerSize) {
 		answerWith(answerSize, 0);
-		List<PendingQuery> calls = new ArrayList<>(burst(4 * STREAMS, requestSize));
+		List<PendingQuery> calls = new ArrayList<>(burst(2 * CAPACITY, requestSize));
 		calls.addAll(offer(CAPACITY - 2, 5, requestSize));
 		run(4);
 		assertThat(countAnswered(calls)).isEqualTo(calls.size());
@@ -81,21 +88,39 @@ class CallOverloadTests extends ClusterScenario {
 	@Test
 	void answersThatAreStillWaitingAtTheirDeadlineAreDropped() {
 		answerWith(2000, 1000);
-		burst(20 * STREAMS, 10);
+		burst(10 * CAPACITY, 10);
 		run(15);
-		// about five batches start in the 2.2 s that the handler leaves
+		// the link carries only what fits into the 2.2 s that the handler leaves
 		assertThat(this.responses.stream().filter(CompletableFuture::isCompletedExceptionally).count())
-			.isBetween(14L * STREAMS, 16L * STREAMS);
+			.isBetween(7L * CAPACITY, 8L * CAPACITY);
 	}
 
 	@Test
 	void theTimeThatARequestHasWaitedCountsTowardTheHandlersDeadline() {
 		List<Duration> remaining = new ArrayList<>();
 		node(1).onQuery((query) -> remaining.add(query.remaining()));
-		burst(20 * STREAMS, 2000);
+		burst(10 * CAPACITY, 2000);
 		run(15);
-		assertThat(remaining.size()).isBetween(6 * STREAMS, 8 * STREAMS);
+		assertThat(remaining.size()).isBetween(3 * CAPACITY, 4 * CAPACITY);
 		assertThat(Collections.min(remaining)).isLessThanOrEqualTo(Duration.ofMillis(200));
+	}
+
+	/** Paces the turns on links, because filling a simulated link takes megabytes. */
+	private static Transport withSlowLinks(Transport real) {
+		NodeRuntime runtime = real.runtime();
+		AtomicLong nextTurn = new AtomicLong(runtime.nanoTime());
+		InvocationHandler handler = (proxy, method, arguments) -> {
+			if (!method.getName().equals("sendOnLink")) {
+				return method.invoke(real, arguments);
+			}
+			long wait = Math.max(0, nextTurn.get() - runtime.nanoTime());
+			nextTurn.set(runtime.nanoTime() + wait + Duration.ofSeconds(1).toNanos() / CAPACITY);
+			runtime.schedule(wait, () -> real.sendOnLink((String) arguments[0], (InetSocketAddress) arguments[1],
+					(Transport.LinkTransfer) arguments[2]));
+			return null;
+		};
+		return (Transport) Proxy.newProxyInstance(Transport.class.getClassLoader(), new Class<?>[] { Transport.class },
+				handler);
 	}
 
 	private void answerWith(int size, int delayMillis) {
