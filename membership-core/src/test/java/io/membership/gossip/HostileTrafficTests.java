@@ -344,15 +344,19 @@ class HostileTrafficTests {
 		byte[] unfinished = MessageCodec.encodeStream(new Message.User(new byte[900_000]));
 		byte[] begun = Arrays.copyOf(unfinished, 400_000);
 		List<Throwable> failures = new ArrayList<>();
-		for (int i = 0; i < 10; i++) {
+		for (int i = 0; i < 3; i++) {
 			evil.open(a.address(), begun, Duration.ofSeconds(60), failing(failures));
+			this.cluster.advance(Duration.ofSeconds(1));
+		}
+		for (int i = 0; i < 8; i++) {
+			evil.open(a.address(), Arrays.copyOf(begun, 100), Duration.ofSeconds(60), failing(failures));
 		}
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.STREAM_LIMIT)).isEqualTo(7);
 		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.BYTE_BUDGET)).isEqualTo(1);
 		this.cluster.advance(Duration.ofSeconds(30));
-		assertThat(failures).hasSize(10);
-		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.STREAM_TIMEOUT)).isEqualTo(2);
+		assertThat(failures).hasSize(11);
+		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(TransportDrop.STREAM_TIMEOUT)).isEqualTo(3);
 		SimulatedMember b = this.cluster.start("b");
 		assertThat(this.cluster.await(b.join(a)).reached()).as("there is room again").isEqualTo(1);
 	}

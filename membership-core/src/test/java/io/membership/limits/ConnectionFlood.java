@@ -116,8 +116,9 @@ final class ConnectionFlood implements AutoCloseable {
 
 		List<byte[]> inputs(ProtectedSetup setup) throws IOException {
 			return switch (setup) {
-				case UDP_WITH_KEY -> List.of(stream());
-				case TCP_WITH_KEY -> List.of(packets(), HostileInput.concat(HostileInput.streamHeader(), stream()));
+				case UDP_WITH_KEY -> List.of(stream(), link());
+				case TCP_WITH_KEY -> List.of(packets(), HostileInput.concat(HostileInput.streamHeader(), stream()),
+						HostileInput.concat(HostileInput.streamHeader(), link()));
 				case TLS -> handshakes();
 			};
 		}
@@ -128,6 +129,24 @@ final class ConnectionFlood implements AutoCloseable {
 				case RECORDING -> pushPull(100_000);
 				case START_OF_AN_EXCHANGE -> Arrays.copyOf(pushPull(1_000_000), 900_000);
 			};
+		}
+
+		private byte[] link() {
+			byte[] message = encrypted(new Message.User(new byte[60_000]));
+			return switch (this) {
+				case GARBAGE -> HostileInput.link(new byte[100], new byte[2_000_000]);
+				case RECORDING -> HostileInput.link(greeting(), message, message, message);
+				case START_OF_AN_EXCHANGE -> Arrays.copyOf(HostileInput.link(greeting(), new byte[1_000_000]), 900_000);
+			};
+		}
+
+		/** Returns a recorded packet that opens a link. */
+		static byte[] greeting() {
+			return encrypted(new Message.User(new byte[1]));
+		}
+
+		private static byte[] encrypted(Message message) {
+			return new PacketCodec(codecSettings()).encodeForLink(MessageCodec.encode(message));
 		}
 
 		private byte[] packets() {

@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
@@ -24,6 +26,7 @@ import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.netty.HostileInput;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.Message;
@@ -39,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static io.membership.testing.Eventually.eventually;
 import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * A stranger floods a member that has a small heap. The member must survive and keep its
@@ -128,17 +132,55 @@ class FloodTests {
 				}
 			}
 			try (Cluster newcomer = start(setup.config("newcomer"), poor)) {
-				byte[] payload = new byte[900_000];
-				new Random(1).nextBytes(payload);
-				QueryRequest call = QueryRequest.of("echo", payload)
-					.toNodes(List.of("poor"))
-					.withTimeout(Duration.ofSeconds(10));
-				eventually(() -> assertThat(result(newcomer.query(call, new QueryListener() {
-				}).result(), "the call").answers()).extracting(QueryAnswer::payload).containsExactly(payload));
+				awaitLargeCall(newcomer);
 				eventually(() -> assertThat(poor.alive()).containsExactly("newcomer", "poor"));
 			}
 			assertThat(poor.log()).doesNotContain("OutOfMemoryError", "\tat io.netty");
 		}
+	}
+
+	@Test
+	void partialLargeFramesDoNotStopCallsAndGarbageKeepsNoConnectionOpen() throws IOException {
+		ProtectedSetup setup = ProtectedSetup.TCP_WITH_KEY;
+		List<Socket> sockets = new ArrayList<>();
+		try (SmallProcess poor = new SmallProcess(this.folder, "poor", "", "-Dsetup=" + setup, "-Xmx128m");
+				Cluster caller = start(setup.config("caller"), poor)) {
+			byte[] greeting = ConnectionFlood.Content.greeting();
+			byte[] partial = Arrays.copyOf(HostileInput.link(greeting, new byte[1_000_000]), greeting.length + 20);
+			for (int i = 0; i < 50; i++) {
+				sockets.add(openLink(poor, partial));
+				assertThat(sockets.get(i).getInputStream().read()).as("the acknowledgment").isOne();
+			}
+			assertThat(call(caller, new byte[900_000])).hasSize(1);
+			try (Socket garbage = openLink(poor, HostileInput.link(new byte[100]))) {
+				assertThatExceptionOfType(SocketException.class).isThrownBy(garbage.getInputStream()::read);
+			}
+		}
+		finally {
+			for (Socket socket : sockets) {
+				socket.close();
+			}
+		}
+	}
+
+	private static Socket openLink(SmallProcess target, byte[] link) throws IOException {
+		Socket socket = new Socket(target.address().getAddress(), target.address().getPort());
+		socket.getOutputStream().write(HostileInput.concat(HostileInput.streamHeader(), link));
+		return socket;
+	}
+
+	private static void awaitLargeCall(Cluster caller) {
+		byte[] payload = new byte[900_000];
+		new Random(1).nextBytes(payload);
+		eventually(() -> assertThat(call(caller, payload)).extracting(QueryAnswer::payload).containsExactly(payload));
+	}
+
+	private static List<QueryAnswer> call(Cluster caller, byte[] payload) {
+		QueryRequest call = QueryRequest.of("echo", payload)
+			.toNodes(List.of("poor"))
+			.withTimeout(Duration.ofSeconds(10));
+		return result(caller.query(call, new QueryListener() {
+		}).result(), "the call").answers();
 	}
 
 	static Stream<Arguments> setupsAndContents() {

@@ -79,7 +79,8 @@ final class NettyTransport implements Transport {
 		this.connector = new Connector(loop, sockets::clientChannelFactory, this.tls,
 				options.packetProtocol() == PacketProtocol.TCP);
 		this.receiver = new PacketReceiver(boundary, this.runtime.blockingExecutor());
-		this.streams = new StreamEngine(options, this.runtime, boundary, this.streamContext.budget(), this::connect);
+		this.streams = new StreamEngine(options, this.runtime, boundary, this.streamContext.budget(), this::connect,
+				this.streamContext::isOverloaded);
 		this.acceptor = new StreamAcceptor(this.streams, this.runtime.timers());
 		ChannelHandler accepted = new ChannelInitializer<>() {
 			@Override

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class PacketConnections implements PacketOutput {
 
 	/**
-	 * The same limit as Alertmanager's. The least recently used connection is evicted.
+	 * One for each member of the largest supported cluster. The least recently used
+	 * connection is evicted.
 	 */
-	static final int MAX_CONNECTIONS = 1024;
+	static final int MAX_CONNECTIONS = 2048;
 
 	private final Connector connector;
 

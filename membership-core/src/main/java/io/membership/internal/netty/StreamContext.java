@@ -6,6 +6,18 @@ import io.membership.internal.runtime.stream.ByteBudget;
 /** State shared by the connections of one member. */
 record StreamContext(TransportOptions options, LoopRuntime runtime, ErrorBoundary boundary, ByteBudget budget) {
 
+	/**
+	 * The loop runs no task until it has read all connections, and without TLS, anyone
+	 * can fill them with replayed packets that each leave a task. A read pass over the
+	 * UDP socket ends after as many packets.
+	 */
+	static final int MAX_FOLLOW_UP_TASKS = 8192;
+
+	/** Returns whether packets must be dropped, because of the tasks of earlier ones. */
+	boolean isOverloaded() {
+		return options().tls() == null && runtime().followUpTasks() >= MAX_FOLLOW_UP_TASKS;
+	}
+
 	TimerQueue timers() {
 		return runtime().timers();
 	}

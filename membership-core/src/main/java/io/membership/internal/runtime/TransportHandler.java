@@ -19,6 +19,14 @@ public interface TransportHandler {
 	void onPacket(InetSocketAddress from, byte[] packet);
 
 	/**
+	 * Returns whether a packet has the label and the key of the cluster, without handling
+	 * it. Only such a packet makes its connection persistent.
+	 */
+	default boolean isAuthentic(byte[] packet) {
+		return true;
+	}
+
+	/**
 	 * Called when a packet has arrived on a link.
 	 * @param from the sender's socket address, whose port is not the one it listens on
 	 * @param packet the whole packet, owned by the handler

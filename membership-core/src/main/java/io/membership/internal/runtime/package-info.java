@@ -1,6 +1,6 @@
 /**
  * The protocol's environment: time, timers, randomness, an executor for work that may
- * block, and a transport that carries whole packets and whole stream frames. {@code
+ * block, and a transport that carries packets, stream frames and links. {@code
  * io.membership.internal.netty} implements it for real networks,
  * {@code io.membership.simulation} for simulated ones.
  */

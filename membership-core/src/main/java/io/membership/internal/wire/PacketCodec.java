@@ -105,6 +105,25 @@ public final class PacketCodec {
 		this.decoder.decode(packet, sink);
 	}
 
+	/** Returns whether at least one message of a packet can be decoded. */
+	public boolean containsMessage(byte[] packet) {
+		List<Message> messages = new ArrayList<>();
+		decode(packet, new PacketSink() {
+
+			@Override
+			public void onMessage(Message message) {
+				messages.add(message);
+			}
+
+			@Override
+			public void onDropped(DropReason reason) {
+				// It is counted when the packet is handled.
+			}
+
+		});
+		return !messages.isEmpty();
+	}
+
 	private byte[] encodePacket(byte[] message, boolean crc) {
 		byte[] body = message;
 		if (this.settings.compression()) {

@@ -61,6 +61,15 @@ public final class HostileInput {
 		return drain(PacketFrames.encodePacket(TestNode.LOOPBACK, packet, true));
 	}
 
+	/** Returns the start of a link, whose first packet is its greeting. */
+	public static byte[] link(byte[]... packets) {
+		ByteBuf link = Unpooled.buffer().writeByte(245);
+		for (byte[] packet : packets) {
+			link.writeIntLE(packet.length).writeBytes(packet);
+		}
+		return drain(link);
+	}
+
 	public static byte[] clientHello(String protocol) throws IOException {
 		SSLEngine client = TestTls.enginesWithoutCertificate().create(TestNode.LOOPBACK);
 		client.setUseClientMode(true);

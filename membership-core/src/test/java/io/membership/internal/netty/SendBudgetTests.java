@@ -124,7 +124,7 @@ class SendBudgetTests extends AllSockets {
 	void theLeastRecentlyUsedConnectionIsEvictedWithItsPackets() {
 		this.node.onLoop(() -> {
 			// These never connect.
-			for (int port = 1; port <= 1024; port++) {
+			for (int port = 1; port <= 2048; port++) {
 				InetSocketAddress address = InetSocketAddress.createUnresolved("peer", port);
 				PacketConnection idle = new PacketConnection(address, this.node.address(),
 						(StreamContext) PrivateFields.get(output(), "streamContext"), budget(), (closed) -> {
@@ -134,7 +134,7 @@ class SendBudgetTests extends AllSockets {
 			}
 			long before = usedBytes();
 			send(1);
-			assertThat(connections().size()).isEqualTo(1024);
+			assertThat(connections().size()).isEqualTo(2048);
 			assertThat(usedBytes()).isEqualTo(before);
 		});
 	}

@@ -22,7 +22,7 @@ class StreamAcceptorTests {
 
 	private final StreamEngine streams = new StreamEngine(TestNode.options(),
 			new LoopRuntime(this.server.eventLoop(), Runnable::run, this.boundary), this.boundary, new ByteBudget(1),
-			(to, listener) -> new NettyConnection(to));
+			(to, listener) -> new NettyConnection(to), () -> false);
 
 	@Test
 	@Tag("slow")

@@ -177,6 +177,17 @@ class StreamBudgetTests extends AllSockets {
 	}
 
 	@Test
+	void packetsWithoutTheKeyLeaveTheirConnectionThePermitAndTheDeadlineOfAStream() throws IOException {
+		start(PacketProtocol.TCP);
+		this.node.acceptsKey = false;
+		Socket peer = openPacketConnection();
+		assertThat(this.transport.streamPermits()).isOne();
+		end(peer, Ending.TIMEOUT, this.transport.awaitInboundChannel().pipeline().get(FramedConnection.class),
+				"timeoutTimer");
+		awaitEverythingReturned();
+	}
+
+	@Test
 	void anIdleConnectionForPacketsReturnsItsPermit() throws IOException {
 		start(PacketProtocol.TCP);
 		openPacketConnection();

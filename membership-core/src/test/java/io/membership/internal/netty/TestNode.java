@@ -45,6 +45,8 @@ final class TestNode implements TransportHandler, AutoCloseable {
 	/** Whether the first bytes of a request have been read. */
 	volatile boolean reading;
 
+	volatile boolean acceptsKey = true;
+
 	volatile Consumer<Packet> onPacket = (packet) -> {
 	};
 
@@ -118,6 +120,11 @@ final class TestNode implements TransportHandler, AutoCloseable {
 		Packet packet = new Packet(from, bytes, this.transport.runtime().inEventLoop());
 		this.packets.add(packet);
 		this.onPacket.accept(packet);
+	}
+
+	@Override
+	public boolean isAuthentic(byte[] packet) {
+		return this.acceptsKey;
 	}
 
 	/** Refuses a packet of one zero, as if it could not be decrypted. */

@@ -361,11 +361,11 @@ class UnauthenticatedStreamTests extends AllSockets {
 		this.transport.send(new byte[0]);
 		Channel connection = this.transport.awaitInboundChannel();
 		feedAllButTheLastByte(connection,
-				HostileInput.repeat(HostileInput.packetFrame(new byte[1]), FramedConnection.MAX_FOLLOW_UP_TASKS + 11));
-		assertThat(node.packets.size()).isEqualTo(FramedConnection.MAX_FOLLOW_UP_TASKS);
+				HostileInput.repeat(HostileInput.packetFrame(new byte[1]), StreamContext.MAX_FOLLOW_UP_TASKS + 11));
+		assertThat(node.packets.size()).isEqualTo(StreamContext.MAX_FOLLOW_UP_TASKS);
 		assertThat(node.drops).hasSize(10).containsOnly(TransportDrop.BYTE_BUDGET);
 		feedAllButTheLastByte(connection, new byte[] { 1, 0 });
-		assertThat(node.packets.size()).isEqualTo(FramedConnection.MAX_FOLLOW_UP_TASKS + 1);
+		assertThat(node.packets.size()).isEqualTo(StreamContext.MAX_FOLLOW_UP_TASKS + 1);
 	}
 
 	/**

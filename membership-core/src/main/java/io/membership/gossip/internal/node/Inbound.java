@@ -19,6 +19,11 @@ public record Inbound(Refusals refusals, StreamCodec streamCodec, InboundPackets
 	}
 
 	@Override
+	public boolean isAuthentic(byte[] packet) {
+		return this.packets.codec().containsMessage(packet);
+	}
+
+	@Override
 	public boolean onLinkPacket(InetSocketAddress from, byte[] packet) {
 		return this.packets.onLinkPacket(from, packet);
 	}

@@ -116,6 +116,10 @@ final class InboundLink implements Connection.Listener {
 			keepPart(data);
 			return;
 		}
+		if (this.engine.overloaded.getAsBoolean()) {
+			drop(TransportDrop.BYTE_BUDGET);
+			return;
+		}
 		ByteBuffer packet = ByteBuffer.allocate(length);
 		this.parts.forEach(packet::put);
 		data.get(packet.array(), packet.position(), packet.remaining());

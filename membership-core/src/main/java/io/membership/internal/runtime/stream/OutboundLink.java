@@ -130,10 +130,12 @@ final class OutboundLink implements Connection.Listener {
 
 	private void writeFrame(Connection open, byte[] packet) {
 		boolean copy = packet.length <= MAX_COPIED_BYTES;
-		ByteBuffer start = ByteBuffer.allocate(Integer.BYTES + (copy ? packet.length : 0))
+		byte[] start = new byte[Integer.BYTES + (copy ? packet.length : 0)];
+		ByteBuffer.wrap(start)
 			.order(ByteOrder.LITTLE_ENDIAN)
-			.putInt(packet.length);
-		write(open, (copy ? start.put(packet) : start).array());
+			.putInt(packet.length)
+			.put(packet, 0, start.length - Integer.BYTES);
+		write(open, start);
 		if (!copy) {
 			write(open, packet);
 		}

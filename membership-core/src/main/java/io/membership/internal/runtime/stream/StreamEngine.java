@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 import io.membership.Addresses;
 import io.membership.internal.runtime.FrameScanner;
@@ -37,6 +38,8 @@ public final class StreamEngine {
 
 	final ByteBudget budget;
 
+	final BooleanSupplier overloaded;
+
 	/** Separate, so that a peer without the key cannot use it up. */
 	final ByteBudget linkBudget;
 
@@ -61,14 +64,16 @@ public final class StreamEngine {
 	/**
 	 * Creates the engine.
 	 * @param budget limits the frames of streams
+	 * @param overloaded whether earlier packets have left too many tasks to accept more
 	 */
 	public StreamEngine(TransportOptions options, NodeRuntime runtime, StreamErrors errors, ByteBudget budget,
-			Connection.Dialer dialer) {
+			Connection.Dialer dialer, BooleanSupplier overloaded) {
 		this.options = options;
 		this.runtime = runtime;
 		this.errors = errors;
 		this.budget = budget;
 		this.dialer = dialer;
+		this.overloaded = overloaded;
 		this.limits = new StreamLimits(options.maxInboundStreams(), options.maxInboundStreamsPerAddress());
 		this.linkBudget = new ByteBudget(options.inboundByteBudget());
 		this.outboundLinks = new OutboundLinks(options.inboundByteBudget());

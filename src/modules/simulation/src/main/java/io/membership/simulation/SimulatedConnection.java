@@ -199,7 +199,7 @@ final class SimulatedConnection implements Connection {
 		if (tryEstablish()) {
 			this.earlySegments.put(sequence, () -> notifyListener(data, event));
 			while (this.earlySegments.containsKey(this.nextReceived)) {
-				this.earlySegments.remove(this.nextReceived++).run();
+				Objects.requireNonNull(this.earlySegments.remove(this.nextReceived++)).run();
 			}
 		}
 	}

@@ -52,8 +52,8 @@ final class SimulatedTransport implements Transport, StreamErrors {
 		this.timeline = simulation.timeline();
 		this.node = node;
 		node.failure().thenRun(this::close);
-		this.streams = new StreamEngine(options, node, this, new ByteBudget(options.inboundByteBudget()),
-				this::connect);
+		this.streams = new StreamEngine(options, node, this, new ByteBudget(options.inboundByteBudget()), this::connect,
+				() -> false);
 	}
 
 	@Override
