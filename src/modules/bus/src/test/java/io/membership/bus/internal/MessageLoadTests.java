@@ -45,6 +45,8 @@ class MessageLoadTests {
 	@ParameterizedTest
 	@CsvSource({ "1, 100000, 100, 0", "3, 1048576, 4, 0", "3, 4, 20000, 0", "2, 1000, 2000, 0.05" })
 	void aBurstLosesNothingEvenIfAReceiverPauses(int senders, int size, int count, double loss) {
+		// Let the channels open before a member pauses.
+		this.world.advance(Duration.ZERO);
 		this.world.loss(loss);
 		for (int i = 0; i < count; i++) {
 			if (i == count / 3) {
@@ -78,7 +80,7 @@ class MessageLoadTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1, 2", "100, 0" })
+	@CsvSource({ "1, 8", "100, 0" })
 	void messagesRecoverFromAStallWhileTheyKeepComing(int latencyMillis, int receiverMillisPerTask) {
 		Duration latency = Duration.ofMillis(latencyMillis);
 		this.world.simulation().network().conditions(LinkConditions.GOOD.withLatency(latency, latency));

@@ -219,7 +219,9 @@ final class LocalTopic implements Topic {
 		long end = this.buffer.end().segment();
 		long demand = this.queue.isEmpty() ? end : sending.sendableSegmentLimit();
 		int room = (end < demand) ? segmentRoom() : 0;
-		while (!this.queue.isEmpty() && this.buffer.end().segment() < demand && tryFreeBufferSpace(sending, end)) {
+		boolean deferred = end < demand && !this.queue.fills(room) && sending.deferSmallSegment(now);
+		while (!deferred && !this.queue.isEmpty() && this.buffer.end().segment() < demand
+				&& tryFreeBufferSpace(sending, end)) {
 			this.queue.moveSegment(this.buffer, room, this.buffer.bytes() >= this.bufferLimitBytes, callbacks);
 		}
 		if (this.buffer.end().segment() > end) {
@@ -231,7 +233,7 @@ final class LocalTopic implements Topic {
 		if (this.blockedSinceNanos != null) {
 			this.peers.metrics.add(TopicMetrics.Counter.BACK_PRESSURE_NANOS, now - this.blockedSinceNanos);
 		}
-		this.blockedSinceNanos = this.queue.isEmpty() ? null : now;
+		this.blockedSinceNanos = (this.queue.isEmpty() || deferred) ? null : now;
 		callbacks.forEach(Runnable::run);
 	}
 

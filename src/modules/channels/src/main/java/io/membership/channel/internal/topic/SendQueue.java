@@ -123,6 +123,11 @@ final class SendQueue {
 		return this.firstMessageOffset > 0;
 	}
 
+	/** Returns whether the waiting messages roughly fill a segment. */
+	boolean fills(int room) {
+		return this.queuedBytes >= room;
+	}
+
 	boolean isEmpty() {
 		return this.entries.isEmpty();
 	}

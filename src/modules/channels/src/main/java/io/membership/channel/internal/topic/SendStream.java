@@ -147,6 +147,24 @@ final class SendStream {
 		return this.highestWindowLimit;
 	}
 
+	/**
+	 * Returns whether to wait for more messages before cutting a segment that is not
+	 * full, and if so, sets the alarm. As in Nagle's algorithm, small segments must not
+	 * use up the window of a slow or distant receiver. They are spaced out rather than
+	 * held back, so that the other receivers are hardly delayed.
+	 */
+	boolean deferSmallSegment(long now) {
+		long outstanding = this.buffer.end().segment() - firstUnacknowledgedSegment();
+		if (this.slowestWindow == null || outstanding < SendWindow.SIZE / 4) {
+			return false;
+		}
+		long due = this.lastAppendAtNanos + this.slowestWindow.peer.probeTimeoutNanos() / (SendWindow.SIZE / 2);
+		if (now - due < 0) {
+			this.alarm.fireNoLaterThan(due);
+		}
+		return now - due < 0;
+	}
+
 	/** Returns the first segment that a present receiver has not acknowledged. */
 	long firstUnacknowledgedSegment() {
 		if (this.slowestWindow == null) {

@@ -140,13 +140,17 @@ class TopicTests {
 		get(0).send(1, 3000);
 		awaitFlush(Duration.ofSeconds(1));
 		// These leave too little of the window for the whole large message.
+		Duration latency = Duration.ofMillis(30);
+		this.cluster.simulation().network().conditions(LinkConditions.GOOD.withLatency(latency, latency));
 		for (int i = 0; i < 20; i++) {
 			get(0).send(1, 10);
-			this.cluster.advance(Duration.ofNanos(1000));
+			this.cluster.advance(Duration.ofMillis(2));
 		}
 		get(0).send(1, 1 << 20);
 		this.cluster.advance(Duration.ofNanos(100_000));
 		get(0).member.pause(Duration.ofSeconds(3));
+		this.cluster.advance(latency);
+		this.cluster.simulation().network().conditions(LinkConditions.GOOD);
 		get(1).send(3, 1 << 20);
 		this.cluster.awaitAsserted(() -> assertThat(get(2).from(1)).hasSize(3), Duration.ofMillis(2900));
 		assertThat(get(2).from(0)).hasSize(21);
