@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
+import io.membership.Addresses;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.Cancellable;
 import io.membership.internal.runtime.DropReason;
@@ -55,6 +56,8 @@ final class InboundStream implements Connection.Listener, TransportHandler.Frame
 
 	/** Whether the permit is held until the handler answers. */
 	private boolean permitRetained;
+
+	private boolean replied;
 
 	private @Nullable Cancellable lingerTimer;
 
@@ -154,6 +157,12 @@ final class InboundStream implements Connection.Listener, TransportHandler.Frame
 			this.engine.runtime.execute(() -> send(frame));
 			return;
 		}
+		if (this.replied) {
+			this.engine.errors.onDecodingException(new IllegalStateException(
+					"a frame from " + Addresses.format(this.remoteAddress) + " is answered twice"));
+			return;
+		}
+		this.replied = true;
 		releaseRequest();
 		Connection open = this.connection;
 		if (this.state == State.HANDLING_REQUEST && open != null) {

@@ -82,7 +82,7 @@ class LifecycleTests {
 		CompletableFuture<Integer> failed = close(this.node).thenApply((done) -> this.node.log.size());
 		this.simulation.runFor(Duration.ofMinutes(1));
 		assertThat(failed).isCompletedWithValue(2);
-		assertThat(this.node.log).containsExactly("failed ClosedChannelException", "failed ClosedChannelException");
+		assertThat(this.node.log).containsExactly("failed IOException", "failed IOException");
 	}
 
 	@Test
