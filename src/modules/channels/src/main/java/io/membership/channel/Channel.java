@@ -78,6 +78,8 @@ final class Channel implements Topic.Listener {
 	/** Whether the handover that precedes the leave has not ended. */
 	private boolean handingOver;
 
+	private boolean leaving;
+
 	Channel(ExtensionHost context, ChannelMetrics metrics, Map<String, ClusterMember> members,
 			StateChannelConfig config, ReplicatedState state, Consumer<Channel> onClose) {
 		this.localName = context.nodeContext().name();
@@ -176,6 +178,7 @@ final class Channel implements Topic.Listener {
 
 	/** Completes when this member may leave without taking any of the state with it. */
 	CompletableFuture<?> handOverBeforeLeave() {
+		this.leaving = true;
 		if (!this.exchange.catchUp().hasState() && !this.exchange.handover().hasDeferredChanges()) {
 			return this.resyncSent;
 		}
@@ -281,6 +284,10 @@ final class Channel implements Topic.Listener {
 
 	StateChannelConfig config() {
 		return this.config;
+	}
+
+	boolean isLeaving() {
+		return this.leaving;
 	}
 
 	boolean isClosed() {

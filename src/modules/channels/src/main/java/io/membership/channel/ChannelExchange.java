@@ -453,7 +453,7 @@ final class ChannelExchange {
 		}
 		if (remote.last() && this.handover.search().owns(remote.exchange(), remote.sender())) {
 			// Other exchanges fetch what this member lacks, if it stays.
-			this.handover.onConfirmed(remote.exchange());
+			this.handover.onConfirmed(remote);
 			return;
 		}
 		// The callback outlives the difference, so it must not capture the message.
@@ -475,8 +475,8 @@ final class ChannelExchange {
 					// The local copy may have become outdated since the request.
 					if (waiting.forCatchUp() ? this.catchUp.answer(false, false) == Answer.SERVE
 							: difference.length > 0) {
-						send(peer, new Difference(this.channel.name(), this.localName, exchange, true, new byte[0],
-								difference));
+						send(peer, Difference.last(this.channel.name(), this.localName, exchange,
+								this.channel.isLeaving(), difference));
 					}
 				});
 			}

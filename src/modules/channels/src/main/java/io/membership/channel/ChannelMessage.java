@@ -59,11 +59,21 @@ sealed interface ChannelMessage {
 	 * @param exchange number of the exchange
 	 * @param last whether this message ends the exchange; if not, the receiver sends back
 	 * the part that the sender lacks
-	 * @param digest digest of the sender's state; empty in the last message
+	 * @param digest digest of the sender's state. In the last message it is empty, or one
+	 * byte if the sender has begun to leave
 	 * @param difference the part to merge; empty for nothing
 	 */
 	record Difference(String channel, String sender, long exchange, boolean last, byte[] digest,
 			byte[] difference) implements ChannelMessage {
+
+		static Difference last(String channel, String sender, long exchange, boolean leaving, byte[] difference) {
+			return new Difference(channel, sender, exchange, true, new byte[leaving ? 1 : 0], difference);
+		}
+
+		boolean isFromLeavingMember() {
+			return this.last && this.digest.length > 0;
+		}
+
 	}
 
 	/**

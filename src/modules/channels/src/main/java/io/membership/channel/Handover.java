@@ -9,6 +9,7 @@ import java.util.concurrent.TimeoutException;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
+import io.membership.channel.ChannelMessage.Difference;
 import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.internal.runtime.LruMap;
 import io.membership.internal.runtime.NodeRuntime;
@@ -121,9 +122,18 @@ final class Handover {
 		this.search.extendTransfer();
 	}
 
-	/** Called when the peer has merged the difference. */
-	void onConfirmed(long exchange) {
-		if (this.completeByExchange.getOrDefault(exchange, false)) {
+	/**
+	 * Called when the peer has merged the difference. One that is leaving does not count,
+	 * because its own handover may have been computed before the merge.
+	 */
+	void onConfirmed(Difference reply) {
+		long exchange = reply.exchange();
+		if (reply.isFromLeavingMember()) {
+			this.completeByExchange.remove(exchange);
+			this.search.onDeclined(exchange, reply.sender());
+			this.search.requestNextPage();
+		}
+		else if (this.completeByExchange.getOrDefault(exchange, false)) {
 			endRound(true);
 		}
 		else {
