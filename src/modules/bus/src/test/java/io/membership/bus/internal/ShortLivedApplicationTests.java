@@ -27,6 +27,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.util.Assert;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
@@ -96,7 +97,11 @@ class ShortLivedApplicationTests {
 
 		public static void main(String[] args) throws InterruptedException {
 			CompletableFuture<List<String>> seeds = new CompletableFuture<>();
-			SeedProvider provider = () -> seeds.getNow(List.of());
+			// On loopback, an empty list would make the member the first of its cluster.
+			SeedProvider provider = () -> {
+				Assert.state(seeds.isDone(), "The registry is unavailable");
+				return seeds.join();
+			};
 			try (ConfigurableApplicationContext context = application("job")
 				.properties("membership.encryption.required=false")
 				.initializers((initial) -> ((GenericApplicationContext) initial).registerBean(SeedProvider.class,
