@@ -16,14 +16,15 @@ public final class Secrets {
 
 	private static final String WORDS = "password|passwd|passphrase|pwd|secret|token|credential|authorization";
 
-	private static final Pattern SECRET_NAME = Pattern.compile("(?i)" + WORDS + "|vcap_services|key$");
+	private static final Pattern SECRET_NAME = Pattern
+		.compile("(?i)" + WORDS + "|vcap_services|keys?$|(^|[^a-z])pass$");
 
 	/**
-	 * Matches a parameter or a JSON field that is named like a secret, user information
-	 * in a URL, and a password before a host, as in the connection strings of databases.
+	 * Matches a parameter or a field that is named like a secret, a bearer token, user
+	 * information in a URL, and a password before a host, as in connection strings.
 	 */
-	private static final Pattern SECRET_VALUE = Pattern
-		.compile("(?i)(" + WORDS + "|key|\\bsig|signature)s?( ?=|\" ?:)|://[^/]*@|:(?!//)[^:@\\s]*@(?!sha256:)");
+	private static final Pattern SECRET_VALUE = Pattern.compile("(?i)(" + WORDS
+			+ "|key|\\bsig|signature)s?( ?=|\" ?:|: )|\\bbearer |://[^/]*@|:(?!//)[^:@\\s]*@(?!sha256:)");
 
 	private static final Pattern ADDRESS_NAME = Pattern.compile("(?i)(ur[il]s?|address(es)?)$");
 

@@ -20,7 +20,7 @@ class TagSanitizerTests {
 	@CsvSource({ "grpc-address, 10.0.0.5:9090", "url, http://10.0.0.5:8080", "address, 10.0.0.5",
 			"baseUri, https://shop-1.example.org", "address, [2001:db8::5]:9090", "url, git+ssh://shop_1:22",
 			"docs, https://example.org/@shop", "login, https://keycloak:8443", "owner, team@example.org",
-			"image, shop:1.2@sha256:0a1b" })
+			"image, shop:1.2@sha256:0a1b", "bypass, true", "login, token-service:8443" })
 	void anAddressIsShown(String name, String value) {
 		assertThat(this.sanitizer.sanitize(Map.of(name, value))).containsEntry(name, value);
 	}
@@ -34,7 +34,7 @@ class TagSanitizerTests {
 			"db, jdbc:sqlserver://db;PWD=x", "db, jdbc:oracle:thin:scott/tiger@db:1521", "db, admin:x@tcp(db)/shop",
 			"db, postgres://admin:a/b@db", "hook, https://example.org/?api_key=x",
 			"blob, https://example.org/a?sv=1&sig=x", "db, '{\"password\": \"x\"}'", "password-of-db, x",
-			"db.passwd, x" })
+			"db.passwd, x", "db.pass, x", "DB_PASS, x", "api-keys, x", "header, Bearer x", "db, password: x" })
 	void aValueThatCanHoldASecretIsMasked(String name, String value) {
 		assertThat(this.sanitizer.sanitize(Map.of(name, value))).containsEntry(name, "******");
 	}
