@@ -30,12 +30,12 @@ final class TagFilter {
 				continue;
 			}
 			int equals = tag.indexOf('=');
-			if (equals <= 0) {
+			String name = tag.substring(0, Math.max(0, equals)).strip();
+			if (name.isEmpty()) {
 				throw new BadRequestException("'" + tag + "' is not a tag. Write it as name=value.", EXPECTED_FORMAT);
 			}
-			if (wanted.put(tag.substring(0, equals), tag.substring(equals + 1)) != null) {
-				throw new BadRequestException("The tag '" + tag.substring(0, equals) + "' is given twice.",
-						EXPECTED_FORMAT);
+			if (wanted.put(name, tag.substring(equals + 1).strip()) != null) {
+				throw new BadRequestException("The tag '" + name + "' is given twice.", EXPECTED_FORMAT);
 			}
 		}
 		return wanted;

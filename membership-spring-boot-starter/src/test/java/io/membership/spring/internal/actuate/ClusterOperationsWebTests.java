@@ -103,8 +103,8 @@ class ClusterOperationsWebTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "tag=role=web,1", "tag=role=batch,0", "tag=role=web&status=alive,1", "tag=role=web&status=left,0",
-			"tag=role=web&tag=zone=a,0", "status=suspect,0" })
+	@CsvSource({ "tag=role=web,1", "tag=role+=+web+,1", "tag=role=batch,0", "tag=role=web&status=alive,1",
+			"tag=role=web&status=left,0", "tag=role=web&tag=zone=a,0", "status=suspect,0" })
 	void membersAreFilteredByTagAndStatus(String query, int members) {
 		assertThat(JsonPath.<List<?>>read(get("actuator/cluster?" + query).body(), "$.members")).hasSize(members);
 	}
