@@ -1,6 +1,8 @@
 package io.membership.seeds;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,12 +49,18 @@ public final class FileSeeds implements SeedProvider {
 			if (Files.size(this.file) > MAX_BYTES) {
 				throw new IOException("it is larger than " + MAX_BYTES + " bytes");
 			}
-			String text = IGNORED_TEXT.matcher(Files.readString(this.file)).replaceAll("");
+			String text = IGNORED_TEXT.matcher(decode(Files.readAllBytes(this.file))).replaceAll("");
 			return SEPARATOR.splitAsStream(text).map(String::strip).filter((seed) -> !seed.isEmpty()).toList();
 		}
 		catch (IOException ex) {
 			throw new IOException("The seeds file " + this.file + " cannot be read: " + FileProblem.of(ex), ex);
 		}
+	}
+
+	/** Windows PowerShell writes UTF-16, whose byte order mark starts with FF or FE. */
+	private static CharSequence decode(byte[] bytes) throws IOException {
+		boolean utf16 = bytes.length > 0 && (bytes[0] & 0xFF) >= 0xFE;
+		return (utf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).newDecoder().decode(ByteBuffer.wrap(bytes));
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.membership.seeds;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -44,6 +45,13 @@ class SeedProvidersTests {
 			"a:1 , b:2, # c:3, d:4", "a:1,\r,\rb:2\r" })
 	void aFileMayHaveByteOrderMarksAndCommas(String text) throws IOException {
 		Path file = Files.writeString(this.folder.resolve("seeds"), text);
+		assertThat(new FileSeeds(file).seeds()).containsExactly("a:1", "b:2");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "UTF-16LE", "UTF-16BE" })
+	void aFileMayBeInUtf16(Charset charset) throws IOException {
+		Path file = Files.writeString(this.folder.resolve("seeds"), "\uFEFFa:1\r\nb:2\r\n", charset);
 		assertThat(new FileSeeds(file).seeds()).containsExactly("a:1", "b:2");
 	}
 
