@@ -1,5 +1,6 @@
 package io.membership.discovery.integration;
 
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -26,6 +27,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.env.MapPropertySource;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -99,6 +101,15 @@ class OnServiceChangeTests {
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContainingAll("Watcher.changed", "no service catalog"));
 		this.runner.withPropertyValues("membership.protocol=memberlist", "membership.services.enabled=false")
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
+	void discoveryCanBeSwitchedOffByANumberInYaml() {
+		this.runner
+			.withInitializer((context) -> context.getEnvironment()
+				.getPropertySources()
+				.addFirst(new MapPropertySource("yaml", Map.of("membership.services.enabled", 0))))
 			.run((context) -> assertThat(context).hasNotFailed());
 	}
 

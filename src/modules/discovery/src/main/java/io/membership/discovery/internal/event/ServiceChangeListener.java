@@ -9,6 +9,7 @@ import io.membership.cluster.Cluster;
 import io.membership.discovery.OnServiceChange;
 import io.membership.discovery.ServiceEvent;
 import io.membership.internal.SafeText;
+import io.membership.spring.internal.context.PropertyValues;
 import io.membership.spring.internal.handler.HandlerLoggingScope;
 import io.membership.spring.internal.handler.HandlerMethod;
 import io.membership.spring.internal.handler.HandlerMethods;
@@ -19,7 +20,6 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.ResolvableType;
@@ -55,9 +55,7 @@ public final class ServiceChangeListener
 		found.forEach(ServiceChangeListener::checkParameters);
 		this.handlerMethods = found;
 		if (!found.isEmpty() && this.context.getBeanProvider(ServiceEventPublisher.class).getIfAvailable() == null
-				&& Binder.get(this.context.getEnvironment())
-					.bind("membership.services.enabled", Boolean.class)
-					.orElse(true)) {
+				&& PropertyValues.isEnabled(this.context.getEnvironment(), "membership.services.enabled", true)) {
 			throw found.get(0)
 				.invalidMethodException("is never called, because this application has no service catalog.",
 						"Set membership.protocol=serf, or switch service discovery off with membership.services.enabled=false.");
