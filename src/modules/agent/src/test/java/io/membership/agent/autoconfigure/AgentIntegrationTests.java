@@ -91,7 +91,7 @@ class AgentIntegrationTests {
 	@ExtendWith(OutputCaptureExtension.class)
 	void theMemberIsAnnouncedByMulticastDns(CapturedOutput output) {
 		this.applications.start("announced", "membership.seeds.mdns=orders",
-				"membership.seeds.mdns-interface=no-such-0");
+				"membership.seeds.mdns-interface=no-such-0", "membership.encryption.required=false");
 		await("the attempt").until(() -> output.getOut().contains("could not be announced by multicast DNS"));
 	}
 
@@ -129,11 +129,11 @@ class AgentIntegrationTests {
 		ConfigurableApplicationContext seed = this.applications.start("seed");
 		String address = "127.0.0.1:" + seed.getBean(Cluster.class).memberlist().localMember().address().getPort();
 		Path file = Files.writeString(folder.resolve("members"), "# the seed\n" + address + "\n");
-		ConfigurableApplicationContext byFile = this.applications.startAlone("by-file",
-				"membership.seeds.file=" + file);
+		ConfigurableApplicationContext byFile = this.applications.startAlone("by-file", "membership.seeds.file=" + file,
+				"membership.encryption.required=false");
 		ConfigurableApplicationContext byBean = this.applications
 			.withInitializer((context) -> context.registerBean(SeedProvider.class, () -> () -> List.of(address)))
-			.startAlone("by-bean");
+			.startAlone("by-bean", "membership.encryption.required=false");
 		for (ConfigurableApplicationContext application : List.of(seed, byFile, byBean)) {
 			await("the members").until(() -> application.getBean(Cluster.class).allMembers().size() == 3);
 		}

@@ -74,8 +74,9 @@ final class Deployment {
 			.filter((instance) -> instance.process().isAlive())
 			.map((instance) -> instance.host().address())
 			.collect(Collectors.joining(","));
-		if (this.registry == Registry.OURS && !seeds.isEmpty()) {
-			command.add("--membership.join=" + seeds);
+		if (this.registry == Registry.OURS) {
+			// The other registries do not encrypt here either.
+			command.addAll(List.of("--membership.encryption.required=false", "--membership.join=" + seeds));
 		}
 		Instance instance = new Instance(host, host.start(name, command));
 		this.instances.add(instance);
