@@ -8,10 +8,12 @@ import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.handler.IgnoredHandlerMethods;
+import io.membership.spring.internal.handler.TransactionalListenerCheck;
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -95,6 +97,12 @@ class MemberConfiguration {
 	@ConditionalOnProtocol(Protocol.MEMBERLIST)
 	IgnoredHandlerMethods membershipIgnoredHandlerMethods(ConfigurableApplicationContext context) {
 		return new IgnoredHandlerMethods(context.getBeanFactory());
+	}
+
+	@Bean
+	@ConditionalOnClass(name = "org.springframework.transaction.event.TransactionalEventListener")
+	TransactionalListenerCheck membershipTransactionalListenerCheck(ConfigurableApplicationContext context) {
+		return new TransactionalListenerCheck(context.getBeanFactory());
 	}
 
 }

@@ -7,13 +7,13 @@ import java.util.stream.Stream;
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
 import io.membership.spring.internal.handler.HandlerMethods;
+import io.membership.spring.internal.handler.ListenerMethods;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.ResolvableType;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
  * Finds the payload types that an application listens to, without creating its beans.
@@ -39,8 +39,8 @@ public record RemoteEventListeners(ConfigurableListableBeanFactory beans, List<M
 	 */
 	Stream<Class<?>> payloadTypes() {
 		Stream<ResolvableType> ofMethods = this.methods.stream()
-			.filter((method) -> !requiresTransaction(method))
-			.flatMap(RemoteEventListeners::eventTypes);
+			.filter((method) -> !ListenerMethods.requiresTransaction(method))
+			.flatMap(ListenerMethods::eventTypes);
 		Stream<ResolvableType> ofBeans = Stream
 			.of(this.beans.getBeanNamesForType(ApplicationListener.class, true, false))
 			.filter(this.beans::containsBeanDefinition)
@@ -62,19 +62,6 @@ public record RemoteEventListeners(ConfigurableListableBeanFactory beans, List<M
 		return Stream.concat(Stream.of(type), type.isSealed()
 				? Stream.of(type.getPermittedSubclasses()).flatMap(RemoteEventListeners::withPermittedSubclasses)
 				: Stream.empty());
-	}
-
-	static boolean requiresTransaction(Method method) {
-		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
-		return annotation != null && !annotation.defaultExecution();
-	}
-
-	/** As in Spring, the classes of the annotation take precedence over the parameter. */
-	static Stream<ResolvableType> eventTypes(Method method) {
-		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
-		return (annotation != null && annotation.classes().length > 0)
-				? Stream.of(annotation.classes()).map(ResolvableType::forClass)
-				: Stream.of(method.getGenericParameterTypes()).map(ResolvableType::forType);
 	}
 
 }

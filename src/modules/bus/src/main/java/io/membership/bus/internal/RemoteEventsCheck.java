@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.membership.bus.ReceivedRemoteEvent;
-import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.bus.internal.cache.DefaultClusterCaches;
 import io.membership.spring.internal.handler.InvalidHandlerMethodException;
+import io.membership.spring.internal.handler.ListenerMethods;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +55,7 @@ public record RemoteEventsCheck(ApplicationContext context,
 		List<Class<?>> accepted = Stream.concat(types.stream(), listeners.namedTypes().stream()).toList();
 		listeners.methods()
 			.stream()
-			.filter(RemoteEventListeners::requiresTransaction)
+			.filter(ListenerMethods::requiresTransaction)
 			.forEach((method) -> checkTransactionalListener(method, accepted));
 	}
 
@@ -72,13 +72,6 @@ public record RemoteEventsCheck(ApplicationContext context,
 	 * listener.
 	 */
 	private void checkTransactionalListener(Method method, List<Class<?>> types) {
-		if (RemoteEventListeners.eventTypes(method)
-			.map(ResolvableType::toClass)
-			.anyMatch((type) -> type == ReceivedRemoteEvent.class || type == RemoteEventsLostEvent.class)) {
-			throw new InvalidHandlerMethodException(method, TransactionalEventListener.class,
-					"is never called, because events from other members arrive outside a transaction.",
-					"Use @EventListener.");
-		}
 		var listener = new ApplicationListenerMethodAdapter("", method.getDeclaringClass(), method);
 		if (types.stream()
 			.map((type) -> ResolvableType.forClassWithGenerics(ReceivedRemoteEvent.class, type))

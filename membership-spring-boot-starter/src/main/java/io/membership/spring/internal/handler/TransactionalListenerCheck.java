@@ -1,0 +1,45 @@
+package io.membership.spring.internal.handler;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.ResolvableType;
+import org.springframework.transaction.event.TransactionalEventListener;
+
+/**
+ * Refuses transactional listeners of this library's events. These are published outside a
+ * transaction, so Spring would silently skip the listeners.
+ *
+ * @param beans the bean factory whose listeners are checked
+ */
+public record TransactionalListenerCheck(
+		ConfigurableListableBeanFactory beans) implements SmartInitializingSingleton, AopInfrastructureBean {
+
+	private static final Set<String> EVENT_PACKAGES = Set.of("io.membership.spring.event", "io.membership.bus",
+			"io.membership.discovery", "io.membership.jobs.event");
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		for (Method method : new HandlerMethods(this.beans, List.of(TransactionalEventListener.class))
+			.findAnnotatedMethods()) {
+			if (ListenerMethods.requiresTransaction(method) && ListenerMethods.eventTypes(method)
+				.map(ResolvableType::toClass)
+				.anyMatch(TransactionalListenerCheck::isLibraryEvent)) {
+				throw new InvalidHandlerMethodException(method, TransactionalEventListener.class,
+						"is never called, because the cluster's events are published outside a transaction.",
+						"Use @EventListener, and add @Async or @Transactional if you need them.");
+			}
+		}
+	}
+
+	private static boolean isLibraryEvent(Class<?> type) {
+		return ApplicationEvent.class.isAssignableFrom(type) && EVENT_PACKAGES.contains(type.getPackageName());
+	}
+
+}
