@@ -55,6 +55,15 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 	}
 
 	@Override
+	public void checkTagFits() {
+		OpenChannels current = this.openChannels;
+		if (current == null) {
+			throw notRunningException();
+		}
+		current.checkTagFits();
+	}
+
+	@Override
 	public TopicMetrics metrics() {
 		return this.topicMetrics;
 	}

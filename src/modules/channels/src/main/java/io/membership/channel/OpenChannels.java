@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.ClusterMember;
+import io.membership.ConfigException;
 import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.TopicNetwork;
@@ -19,6 +20,7 @@ import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.wire.Message;
+import io.membership.internal.wire.Tags;
 import io.membership.internal.wire.WireException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,9 +68,20 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		return this.host.loopCalls().isOpen();
 	}
 
+	void checkTagFits() {
+		try {
+			this.channelSupport.checkTagFits();
+		}
+		catch (ConfigException ex) {
+			throw new ConfigException("tags",
+					"they leave no room for the tag " + ChannelSupport.TAG + ", which jobs and channels need.",
+					"Shorten or remove a tag, as all tags share " + Tags.MAX_BYTES + " bytes.");
+		}
+	}
+
 	/** Opens a channel. Any thread. */
 	StateChannel open(StateChannelConfig settings, ReplicatedState state, ChannelMetrics metrics) {
-		this.channelSupport.checkTagFits();
+		checkTagFits();
 		Channel channel = new Channel(this.host, metrics, this.peersWithChannels, settings, state, this::close);
 		if (!channel.equals(this.latestByName.merge(settings.name(), channel,
 				(old, next) -> old.isCloseRequested() ? next : old))) {

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import io.membership.ClusterMember;
 import io.membership.Subscription;
 import io.membership.channel.Channels;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.gossip.Membership;
 import io.membership.gossip.internal.InternalMembership;
 import io.membership.internal.runtime.Mailbox;
@@ -70,9 +71,13 @@ public final class Coordination {
 	 * Starts polling. Call this after each start of the member; polling stops when the
 	 * member is shut down.
 	 * @throws IllegalStateException if the member was not started
+	 * @throws io.membership.ConfigException if its tags leave no room to announce jobs
 	 */
 	public void start() {
 		Poller started = new Poller(this.membership, this.config, this.jobRegistry, this.subscribers::publish);
+		if (this.jobRegistry.needsMemberReports()) {
+			InternalChannels.of(Channels.of(this.membership)).checkTagFits();
+		}
 		this.memberListPoller = started;
 		started.start();
 	}

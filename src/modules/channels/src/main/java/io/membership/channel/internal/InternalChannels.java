@@ -17,6 +17,12 @@ public interface InternalChannels extends Channels {
 	 */
 	Topics topics();
 
+	/**
+	 * Checks that the started member can open a channel.
+	 * @throws io.membership.ConfigException if its tags leave no room to announce that
+	 */
+	void checkTagFits();
+
 	TopicMetrics metrics();
 
 }

@@ -11,15 +11,19 @@ final class JobsLifecycle extends MembershipLifecycle {
 
 	private final JobsRuntime runtime;
 
+	private final ScopeTag scope;
+
 	private volatile boolean started;
 
-	JobsLifecycle(JobsRuntime runtime) {
+	JobsLifecycle(JobsRuntime runtime, ScopeTag scope) {
 		super(LifecyclePhases.MODULES);
 		this.runtime = runtime;
+		this.scope = scope;
 	}
 
 	@Override
 	public void start() {
+		this.scope.requireAnnounced();
 		this.runtime.coordination().start();
 		this.started = true;
 	}

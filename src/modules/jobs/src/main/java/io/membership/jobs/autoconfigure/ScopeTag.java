@@ -1,7 +1,9 @@
 package io.membership.jobs.autoconfigure;
 
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
+import io.membership.ConfigException;
 import io.membership.cluster.Cluster;
 import io.membership.jobs.Owners;
 import io.membership.jobs.internal.JobsRuntime;
@@ -21,6 +23,8 @@ final class ScopeTag {
 
 	private final Map<String, String> tags;
 
+	private volatile CompletableFuture<?> initialUpdate = CompletableFuture.completedFuture(null);
+
 	ScopeTag(String scope, JobsRuntime runtime) {
 		Cluster cluster = runtime.node().cluster().orElse(null);
 		if (cluster == null || scope.isEmpty()) {
@@ -28,7 +32,7 @@ final class ScopeTag {
 			return;
 		}
 		this.tags = Map.of(NAME, Integer.toHexString(scope.hashCode()));
-		runtime.node().memberlist().whenStarting(() -> announce(cluster));
+		runtime.node().memberlist().whenStarting(() -> this.initialUpdate = cluster.updateTags(this.tags));
 		// Replacing all tags removes this one, and causes an event.
 		runtime.coordination().subscribePaused((event) -> {
 			if (cluster.member(cluster.name()).filter((self) -> !self.tags().containsKey(NAME)).isPresent()) {
@@ -40,6 +44,15 @@ final class ScopeTag {
 	/** Returns the tags of the members with this scope; empty if there is no scope. */
 	Map<String, String> tags() {
 		return this.tags;
+	}
+
+	/** Fails if the member has started without the tag, as it would then own no key. */
+	void requireAnnounced() {
+		if (this.initialUpdate.isCompletedExceptionally()) {
+			throw new ConfigException("tags",
+					"they leave no room for the tag " + NAME + ", without which this member would own no key.",
+					"Shorten or remove a tag.");
+		}
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored") // The failure is logged.

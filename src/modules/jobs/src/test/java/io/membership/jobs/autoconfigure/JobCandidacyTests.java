@@ -29,9 +29,12 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /** Which applications compete for a job, and when. */
 class JobCandidacyTests {
+
+	private static final String FULL_TAGS = "membership.tags.a=" + "x".repeat(500);
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of()
@@ -71,6 +74,18 @@ class JobCandidacyTests {
 
 		orders.getBean(Cluster.class).replaceTags(Map.of()).join();
 		await("the scope's tag").until(() -> orders.getBean(Owners.class).isOwner("key"));
+	}
+
+	@Test
+	void tagsThatLeaveNoRoomToAnnounceJobsFailTheStartup() {
+		assertThatException().isThrownBy(() -> start("one", FULL_TAGS))
+			.withStackTraceContaining("no room for the tag _ms");
+	}
+
+	@Test
+	void tagsThatLeaveNoRoomForTheScopeFailTheStartup() {
+		assertThatException().isThrownBy(() -> start("one", FULL_TAGS, "spring.application.name=orders"))
+			.withStackTraceContaining("no room for the tag _jobs");
 	}
 
 	@Test
