@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,6 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("ci")
 class WorkloadTests {
+
+	private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
 	private static final Pattern LIBRARY_JAR = Pattern
 		.compile("membership-(core|spring-boot-starter|channels|bus|jobs)-\\d.*(?<!-sources|-javadoc|-tests)\\.jar");
@@ -155,6 +158,7 @@ class WorkloadTests {
 				"spring.profiles.active", version, "spring.task.scheduling.pool.size", 8, "membership.node-name", name,
 				"membership.remote-events.caches", "stock", "shop.database", this.database, "shop.peers",
 				this.running.size(), "spring.main.web-application-type", "none"));
+		properties.put("membership.encryption.keys", KEY);
 		if (!this.running.isEmpty()) {
 			properties.put("membership.join", this.running.get(0).address());
 		}
@@ -164,6 +168,11 @@ class WorkloadTests {
 		}
 		if (this.previousJars.isEmpty()) {
 			addWebProperties(properties);
+		}
+		else {
+			// the upgrade steps of the changelog
+			properties.put("membership.jobs.scope", "");
+			properties.put("membership.remote-events.enabled", true);
 		}
 		boolean previous = version.equals("v1") && !this.previousJars.isEmpty();
 		String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
