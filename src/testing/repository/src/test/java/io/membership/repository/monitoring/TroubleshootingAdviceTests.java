@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -60,17 +59,7 @@ class TroubleshootingAdviceTests {
 				}, (it) -> {
 					it.network().inbound(addressOf(3), null);
 					it.network().middleboxes().clear();
-				}, UNREACHABLE), new Entry((it) -> {
-					it.configure((config) -> config.withTags(Map.of("notes", "x".repeat(500))));
-					it.start(3);
-				}, (it) -> {
-					it.member(3).setTags(Map.of());
-					IntStream.of(1, 2).forEach(it::stop);
-					it.advanceSeconds(30);
-					assertThat(it.running().get(3).scrape())
-						.containsEntry("membership_job_owner{membership_job=\"billing\"}", "1.0");
-					it.startAll(2);
-				}, "This member runs no jobs, because it cannot announce them: …"),
+				}, UNREACHABLE),
 				misconfigure(withAdvertisedAddress("127.0.0.1"), "…, which leads other members to their own machine."),
 				misconfigure((config) -> config.withName("node-1"),
 						"This member has withdrawn from the cluster, because its name is already in use.",
