@@ -2,12 +2,13 @@ package io.membership.spring.internal.handler;
 
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Set;
+
+import io.membership.spring.event.MemberEvent;
+import io.membership.spring.internal.event.ModuleEvent;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.ResolvableType;
 import org.springframework.transaction.event.TransactionalEventListener;
@@ -20,9 +21,6 @@ import org.springframework.transaction.event.TransactionalEventListener;
  */
 public record TransactionalListenerCheck(
 		ConfigurableListableBeanFactory beans) implements SmartInitializingSingleton, AopInfrastructureBean {
-
-	private static final Set<String> EVENT_PACKAGES = Set.of("io.membership.spring.event", "io.membership.bus",
-			"io.membership.discovery", "io.membership.jobs.event");
 
 	@Override
 	public void afterSingletonsInstantiated() {
@@ -39,7 +37,8 @@ public record TransactionalListenerCheck(
 	}
 
 	private static boolean isLibraryEvent(Class<?> type) {
-		return ApplicationEvent.class.isAssignableFrom(type) && EVENT_PACKAGES.contains(type.getPackageName());
+		return type.isAnnotationPresent(ModuleEvent.class)
+				|| type.getPackageName().equals(MemberEvent.class.getPackageName());
 	}
 
 }
