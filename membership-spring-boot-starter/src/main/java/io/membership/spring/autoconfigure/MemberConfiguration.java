@@ -7,8 +7,8 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.runtime.TransportFactory;
 import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.event.TransactionalListenerCheck;
 import io.membership.spring.internal.handler.IgnoredHandlerMethods;
-import io.membership.spring.internal.handler.TransactionalListenerCheck;
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 

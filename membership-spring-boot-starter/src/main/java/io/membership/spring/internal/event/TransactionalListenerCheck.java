@@ -1,10 +1,12 @@
-package io.membership.spring.internal.handler;
+package io.membership.spring.internal.event;
 
 import java.lang.reflect.Method;
 import java.util.List;
 
 import io.membership.spring.event.MemberEvent;
-import io.membership.spring.internal.event.ModuleEvent;
+import io.membership.spring.internal.handler.HandlerMethods;
+import io.membership.spring.internal.handler.InvalidHandlerMethodException;
+import io.membership.spring.internal.handler.ListenerMethods;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
