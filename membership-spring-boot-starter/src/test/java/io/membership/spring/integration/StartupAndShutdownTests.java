@@ -69,7 +69,7 @@ class StartupAndShutdownTests {
 		CompletableFuture<List<ClusterMember>> seen = new CompletableFuture<>();
 		start("self", "membership.encryption.required=false", (context) -> {
 			context.registerBean(SeedProvider.class, () -> () -> {
-				await("the wait").until(() -> seen.isDone() || isIn(main, "awaitJoin"));
+				await("the wait").until(() -> seen.isDone() || isIn(main, "await"));
 				return List.of(this.seed);
 			});
 			context.registerBean(ApplicationRunner.class,
