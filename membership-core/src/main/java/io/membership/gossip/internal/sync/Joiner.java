@@ -190,9 +190,11 @@ public final class Joiner {
 		CompletableFuture<Boolean> answered = new CompletableFuture<>();
 		Set<InetSocketAddress> open = new HashSet<>(addresses);
 		for (InetSocketAddress address : addresses) {
+			// Decide now, because the join may get its local state during the ping.
+			boolean seed = seedsAwaitingLocalState().anyMatch(address::equals);
 			this.streams.exchange(address, this.pinger.newPing(0, ""), timeout,
 					Streams.ReplyHandler.of((reply) -> answered.complete(true), (cause) -> {
-						if (RefusalAdvice.isMismatch(cause) && seedsAwaitingLocalState().anyMatch(address::equals)) {
+						if (seed && RefusalAdvice.isMismatch(cause)) {
 							this.evidence.onFailed(address, true, true, cause);
 						}
 						open.remove(address);
