@@ -75,7 +75,7 @@ public final class Coordination {
 	 */
 	public void start() {
 		Poller started = new Poller(this.membership, this.config, this.jobRegistry, this.subscribers::publish);
-		if (this.jobRegistry.needsMemberReports()) {
+		if (this.jobRegistry.whenReportsNeeded().isDone()) {
 			InternalChannels.of(Channels.of(this.membership)).checkTagFits();
 		}
 		this.memberListPoller = started;
