@@ -11,10 +11,13 @@ class ArchitectureTest {
 
 	@Test
 	void topicsAndChannelsAreDeterministic() {
-		Determinism.check(new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-			.withImportOption(
-					(location) -> !location.contains("autoconfigure") && !location.contains("internal/metrics"))
-			.importPackages("io.membership.channel"));
+		Determinism.check(
+				new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+					.withImportOption(
+							(location) -> !location.contains("autoconfigure") && !location.contains("internal/metrics"))
+					.importPackages("io.membership.channel"),
+				// Application threads open channels while the member starts
+				DefaultChannels.class);
 	}
 
 }

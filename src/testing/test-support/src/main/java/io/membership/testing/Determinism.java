@@ -30,7 +30,7 @@ public final class Determinism {
 	 * other than those of the runtime.
 	 * @param classes the classes to check
 	 */
-	public static void check(JavaClasses classes) {
+	public static void check(JavaClasses classes, Class<?>... sharedWithApplication) {
 		noClasses().should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("java.util.concurrent.locks..", "java.nio.channels..", "io.netty..")
@@ -48,7 +48,12 @@ public final class Determinism {
 			.orShould()
 			.callMethod(Instant.class, "now")
 			.check(classes);
-		methods().should().notHaveModifier(JavaModifier.SYNCHRONIZED).check(classes);
+		methods().that()
+			.areDeclaredInClassesThat()
+			.doNotBelongToAnyOf(sharedWithApplication)
+			.should()
+			.notHaveModifier(JavaModifier.SYNCHRONIZED)
+			.check(classes);
 	}
 
 }

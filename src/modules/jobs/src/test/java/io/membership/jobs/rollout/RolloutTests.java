@@ -34,6 +34,14 @@ class RolloutTests {
 		new Rollout(seed).play();
 	}
 
+	/** A missing key with a slow local state, and a flush of a deferred change. */
+	@Tag("ci")
+	@ParameterizedTest(name = "seed {0}")
+	@ValueSource(longs = { 69, 173 })
+	void rareRolloutsKeepEveryWriteAndRepeatNoTrigger(long seed) {
+		new Rollout(seed).play();
+	}
+
 	@Test
 	void aSeedReplaysExactly() {
 		assertThat(new Rollout(4).play()).isEqualTo(new Rollout(4).play());
