@@ -16,6 +16,9 @@ public final class LeaveAnnouncement {
 
 	private static final int STEP_COUNT = 3;
 
+	/** The end of a long timeout that is kept for gossiping the leave. */
+	private static final long GOSSIP_NANOS = 1_000_000_000L;
+
 	private final NodeContext context;
 
 	private final OpenJoins openJoins;
@@ -41,7 +44,7 @@ public final class LeaveAnnouncement {
 	/**
 	 * Starts the announcement unless it has already started: waits for pending joins,
 	 * runs the caller's {@code before} step, and sends the leave. The first two steps
-	 * each get a third of the time.
+	 * each get a third of the time, and the second also what the others do not need.
 	 * @param before sends what each member must receive before the leave, and then runs
 	 * its argument
 	 * @param limitNanos the time after which the caller stops waiting
@@ -57,8 +60,10 @@ public final class LeaveAnnouncement {
 		if (!this.started) {
 			this.started = true;
 			long step = limitNanos / STEP_COUNT;
+			long gossipAt = this.context.now() + limitNanos - GOSSIP_NANOS;
 			runStepWithTimeout(step, this.openJoins::close,
-					() -> runStepWithTimeout(step, before, this::broadcastLeave));
+					() -> runStepWithTimeout(Math.max(step, gossipAt - this.context.now()), before,
+							this::broadcastLeave));
 		}
 	}
 

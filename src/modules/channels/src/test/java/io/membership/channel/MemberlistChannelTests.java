@@ -52,6 +52,17 @@ class MemberlistChannelTests {
 	}
 
 	@Test
+	void aHandoverCanUseMostOfTheLeaveTimeout() {
+		form(2);
+		this.cluster.advance(Duration.ofSeconds(10));
+		this.all.get(0).words.add("unsent");
+		this.cluster.member("m1").faults().stickBlocking(Duration.ofSeconds(3));
+		Memberlist leaving = this.cluster.member("m0").memberlist();
+		this.cluster.await(leaving.leave(Duration.ofSeconds(5)));
+		assertThat(this.all.get(1).words).containsExactly("unsent");
+	}
+
+	@Test
 	@Tag("ci")
 	void aMemberThatWasCutOffCatchesUpSoonAfterItsReturn() {
 		form(3);
