@@ -12,6 +12,7 @@ import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.channel.internal.topic.Topics;
 import io.membership.gossip.internal.node.ExtensionHost;
+import io.membership.internal.runtime.Futures;
 import io.membership.internal.runtime.LoopCalls;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.wire.ByteWriter;
@@ -159,14 +160,18 @@ final class Channel implements Topic.Listener {
 		});
 	}
 
-	/** Flushes, and fails if a deferred change is not handed over in the given time. */
+	/**
+	 * Flushes, and fails if a deferred change is not handed over in the given time. It
+	 * waits for the fetch, which carries the changes that were made without any receiver.
+	 */
 	CompletableFuture<@Nullable Void> flush(Duration timeout) {
 		return this.loopCalls.call((result) -> runOnEventLoop(() -> {
-			CompletableFuture<?> handedOver = this.exchange.handover().hasDeferredChanges() ? handOver(timeout)
-					: CompletableFuture.completedFuture(null);
+			CompletableFuture<?> handedOver = whenFetched()
+				.thenCompose((fetched) -> this.exchange.handover().hasDeferredChanges() ? handOver(timeout)
+						: CompletableFuture.completedFuture(false));
 			handedOver.whenComplete((merged, failure) -> {
 				if (failure != null) {
-					result.fail(failure);
+					result.fail(Futures.unwrapCompletionException(failure));
 				}
 				else {
 					this.resyncSent
@@ -179,7 +184,7 @@ final class Channel implements Topic.Listener {
 	/** Completes when this member may leave without taking any of the state with it. */
 	CompletableFuture<?> handOverBeforeLeave() {
 		this.leaving = true;
-		if (!this.exchange.catchUp().hasState() && !this.exchange.handover().hasDeferredChanges()) {
+		if (!this.exchange.catchUp().hasState() && !this.exchange.hasLocalChanges()) {
 			return this.resyncSent;
 		}
 		this.handingOver = true;

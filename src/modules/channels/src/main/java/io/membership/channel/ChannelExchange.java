@@ -161,6 +161,10 @@ final class ChannelExchange {
 		this.catchUp.onLocalChange();
 	}
 
+	boolean hasLocalChanges() {
+		return this.localChangeCount > 0;
+	}
+
 	void onCatchUpEnded() {
 		if (this.earlyExchangePostponed) {
 			this.earlyExchangePostponed = false;

@@ -89,11 +89,6 @@ sealed interface ChannelMessage {
 	 * last byte
 	 */
 	record Request(String channel, String sender, long exchange, boolean hasCopy) implements ChannelMessage {
-
-		Request(String channel, String sender, long exchange) {
-			this(channel, sender, exchange, false);
-		}
-
 	}
 
 	/**

@@ -52,10 +52,11 @@ public interface StateChannel extends AutoCloseable {
 	 * member acknowledges a change when it has queued it for merging. A member that does
 	 * not respond delays the result until it is declared failed. If a change was
 	 * deferred, this also waits until another member has merged it, unless none has the
-	 * channel open. A graceful leave hands the state over in the same way.
-	 * @return completes off the event loop; fails if this member is not running or shuts
-	 * down first, or if no member has merged a deferred change within
-	 * {@code membership.leave.timeout}
+	 * channel open. A graceful leave hands the state over in the same way. A member that
+	 * is still searching for its cluster or fetching the state finishes that first.
+	 * @return completes off the event loop; fails if this member is not running, cannot
+	 * fetch the state, or shuts down first, or if no member has merged a deferred change
+	 * within {@code membership.leave.timeout}
 	 */
 	CompletableFuture<@Nullable Void> flush();
 

@@ -67,6 +67,28 @@ class HandoverTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aFlushWaitsUntilThisMemberHasFoundItsCluster(boolean large) {
+		this.world.advance(Duration.ofSeconds(1));
+		this.first.member.faults().pause(Duration.ofSeconds(3));
+		Node second = new Node("second", this.first, CONFIG);
+		second.add(large ? LARGE : "small");
+		this.world.await(second.channel.flush());
+		assertThat(this.first.words.size()).isOne();
+	}
+
+	@Test
+	void aStopIsLoggedIfAChangeEndsWithAMemberThatIsStillSearching() {
+		this.first.member.faults().pause();
+		Node second = new Node("second", this.first, CONFIG);
+		second.add("small");
+		try (RecordedLog log = new RecordedLog(Channel.class.getName(), Level.INFO)) {
+			second.member.stop();
+			assertThat(log.messages()).singleElement().asString().contains("its state ends with this one");
+		}
+	}
+
 	@Test
 	void aLoneMemberFlushesAndStopsWithoutAWarning() {
 		try (RecordedLog log = new RecordedLog("io.membership.channel", Level.WARN)) {

@@ -456,7 +456,7 @@ class StateChannelTests {
 		form(2);
 		Node target = this.nodes.get(0);
 		MemberlistMetrics metrics = InternalMemberlist.of(target.cluster.memberlist()).metrics();
-		byte[] recorded = ChannelMessage.encode(new ChannelMessage.Request(target.channel.name(), "n1", 7));
+		byte[] recorded = ChannelMessage.encode(new ChannelMessage.Request(target.channel.name(), "n1", 7, false));
 		for (int round = 0; round < 2; round++) {
 			long before = metrics.drops(TransportDrop.BYTE_BUDGET);
 			this.nodes.get(1).member.faults().pause();
