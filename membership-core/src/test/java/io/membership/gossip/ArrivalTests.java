@@ -221,6 +221,19 @@ class ArrivalTests {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aSeedWithoutAStateDoesNotHideTheStateOfOtherMembers(boolean exists) {
+		SimulatedMember seed = start("seed", (config) -> config, Delegates.none());
+		start("plain", seeds(seed.address()), Delegates.none());
+		start("old", seeds(seed.address()), exists ? storing("old", "key") : Delegates.none());
+		advance(15);
+		CompletableFuture<Set<String>> keysAtStartup = startup(start("new", seed.address()))
+			.thenApply((done) -> Set.copyOf(this.stores.get("new").keys));
+		advance(0.2);
+		assertThat(keysAtStartup).isCompletedWithValue(exists ? Set.of("key") : Set.of());
+	}
+
 	@Test
 	void theSearchDoesNotMergeAStateThatTheApplicationVetoes() {
 		SimulatedMember old = start("old", Memberlists::unassisted, storing("old", "key"));

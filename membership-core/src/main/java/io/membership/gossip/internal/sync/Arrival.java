@@ -56,6 +56,9 @@ public final class Arrival {
 
 	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
+	/** Limits the search in a large cluster whose state may just be empty. */
+	private static final int PEERS_ASKED_FOR_STATE = 16;
+
 	private final NodeContext context;
 
 	private final MemberTable table;
@@ -238,9 +241,16 @@ public final class Arrival {
 		});
 	}
 
+	/** Asks other members first, because a seed may run another application. */
 	private void acceptEmptyStateIfNoOtherIsExpected() {
-		if (this.admitted && this.pendingMerges.isEmpty()
-				&& !this.evidence.expectsState(this.table.presentAddresses())) {
+		if (this.state.isEstablished() || !this.admitted || !this.pendingMerges.isEmpty()) {
+			return;
+		}
+		peersByAge().limit(PEERS_ASKED_FOR_STATE)
+			.filter((peer) -> !this.evidence.wasTried(peer.address()))
+			.findFirst()
+			.ifPresent(this.reconnector::tryMember);
+		if (!this.evidence.expectsState(this.table.presentAddresses())) {
 			establish(ArrivalState.FOUND);
 		}
 	}
