@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -90,7 +91,9 @@ final class Instance {
 		ServiceDiscovery services = ServiceDiscovery.create(this.cluster, CatalogConfig.DEFAULT);
 		this.discovery = services;
 		services.start();
-		services.catchUp(CATCH_UP)
+		Objects.requireNonNull(services.components())
+			.channel()
+			.catchUp(CATCH_UP)
 			.whenComplete((merged, failure) -> services.local()
 				.register(ServiceRegistration.of(ServiceDefinition.of(service(this.number), 8080))));
 		Coordination coordination = Coordination.of(this.cluster, QuorumConfig.DEFAULT);
