@@ -90,6 +90,9 @@ public final class Arrival {
 	/** Whether an established member has admitted this one, with or without a state. */
 	private boolean admitted;
 
+	/** Whether the application has merged the state of an established member. */
+	private boolean hasState;
+
 	public Arrival(NodeContext context, MemberTable table, Reconnector reconnector, Joiner joiner,
 			JoinEvidence evidence) {
 		this.context = context;
@@ -173,7 +176,7 @@ public final class Arrival {
 
 	private void endFirstAttempt() {
 		this.attempted.complete(null);
-		acceptEmptyStateIfNoOtherIsExpected();
+		establishIfNoStateIsExpected();
 	}
 
 	private void scheduleNextRound() {
@@ -198,7 +201,12 @@ public final class Arrival {
 			Set<InetSocketAddress> present = this.table.presentAddresses();
 			this.reconnector.trySeeds((address) -> !this.joiner.isBusyWith(address)
 					&& (!present.contains(address) || this.evidence.owesState(address)));
-			pickPeerToAsk().ifPresent(this.reconnector::tryMember);
+			if (this.hasState) {
+				establishIfNoStateIsExpected();
+			}
+			else {
+				pickPeerToAsk().ifPresent(this.reconnector::tryMember);
+			}
 		}
 	}
 
@@ -226,27 +234,31 @@ public final class Arrival {
 		if (this.state == ArrivalState.SEARCHING) {
 			this.state = ArrivalState.FETCHING;
 		}
-		// An established member may run another application, which has no state.
-		boolean complete = remote.userState().length > 0 || !this.joiner.mergesState();
+		boolean empty = remote.userState().length == 0;
 		this.pendingMerges.add(handled);
 		whenDone(handled, (succeeded) -> {
 			this.pendingMerges.removeIf(CompletableFuture::isDone);
 			this.admitted |= succeeded;
-			if (succeeded && complete) {
+			this.hasState |= succeeded && !empty;
+			if (succeeded && !this.joiner.mergesState()) {
 				establish(ArrivalState.FOUND);
 			}
 			else if (this.attempted.isDone()) {
-				acceptEmptyStateIfNoOtherIsExpected();
+				establishIfNoStateIsExpected();
 			}
 		});
 	}
 
-	/** Asks other members first, because a seed may run another application. */
-	private void acceptEmptyStateIfNoOtherIsExpected() {
+	/**
+	 * Waits for every seed that is running, as memberlist's join does, because each may
+	 * have changes that it has not passed on. If none had a state, asks other members
+	 * too, because the seeds may run another application.
+	 */
+	private void establishIfNoStateIsExpected() {
 		if (this.state.isEstablished() || !this.admitted || !this.pendingMerges.isEmpty()) {
 			return;
 		}
-		peersByAge().limit(PEERS_ASKED_FOR_STATE)
+		peersByAge().limit(this.hasState ? 0 : PEERS_ASKED_FOR_STATE)
 			.filter((peer) -> !this.evidence.wasTried(peer.address()))
 			.findFirst()
 			.ifPresent(this.reconnector::tryMember);
@@ -262,6 +274,9 @@ public final class Arrival {
 	 * so is a seed that this member's own slow delegate has kept it from contacting.
 	 */
 	private void checkForRunningMembers() {
+		if (this.hasState && this.pendingMerges.isEmpty()) {
+			establish(ArrivalState.FOUND);
+		}
 		if (this.state.isEstablished()) {
 			return;
 		}

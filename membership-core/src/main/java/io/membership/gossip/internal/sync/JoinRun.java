@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * exchanges start after a short delay while earlier ones are still open: the concurrency
  * doubles with each delay in which none succeeds. Once a member is reached, the result is
  * reported without waiting for timeouts, and open exchanges continue in the background.
- * If the application merges states and has none yet, only silent addresses are left
- * behind, because the first member to answer may be as new as this one while a slow one
- * has the state. Confined to the event loop.
+ * If the application merges states, only silent addresses are left behind, because the
+ * first member to answer may be as new as this one while a slow one has the state.
+ * Confined to the event loop.
  */
 final class JoinRun {
 
@@ -73,8 +73,6 @@ final class JoinRun {
 	private boolean seedsIncomplete;
 
 	private int closedLoopbackPorts;
-
-	private boolean hasClusterState;
 
 	/** Open lookups, plus one until {@link #finishAddingTargets()}. */
 	private int pendingAddressSources = 1;
@@ -190,7 +188,7 @@ final class JoinRun {
 		this.tickScheduled = false;
 		this.ticksWithoutSuccess++;
 		if (this.pendingTargets.isEmpty()) {
-			if (!this.hasClusterState && this.joiner.awaitsStateFor(this)) {
+			if (this.joiner.awaitsStateFor(this)) {
 				this.ticksWithoutSuccess = 0;
 			}
 			if (this.reachedCount > 0 && this.ticksWithoutSuccess >= IDLE_TICKS_BEFORE_REPORT) {
@@ -212,7 +210,6 @@ final class JoinRun {
 			this.ticksWithoutSuccess = this.tickScheduled ? -1 : 0;
 			this.firstReachedAddress = (this.firstReachedAddress != null) ? this.firstReachedAddress : address;
 			this.foundNewMembers |= merged.foundNewMembers();
-			this.hasClusterState |= merged.hasClusterState();
 			if (this.resultReported) {
 				this.joiner.scheduleFollowUpPushPull();
 			}

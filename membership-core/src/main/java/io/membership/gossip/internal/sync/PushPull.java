@@ -91,12 +91,11 @@ public final class PushPull {
 	 * @param reachedOnlySelf whether the only node present there is this member, with its
 	 * current address and incarnation. A member is normally present in its own state, so
 	 * the answer came from this member itself, for example through a load balancer
-	 * @param hasClusterState whether it is an established member's, and has a user state
 	 * @param handled completes on any thread when the application's delegates are done,
 	 * with whether they have merged the state
 	 */
 	public record MergeResult(boolean livenessDiffers, boolean foundNewMembers, boolean reachedOnlySelf,
-			boolean hasClusterState, CompletableFuture<Boolean> handled) {
+			CompletableFuture<Boolean> handled) {
 
 	}
 

@@ -183,8 +183,8 @@ public final class StateMerger {
 		this.delegateDispatcher.mergeUserState(merge.remote.userState(), merge.join)
 			.thenCombine(this.aliveGate.whenDecided(merge.remote.nodes()), (merged, decided) -> merged)
 			.thenAccept(merge.handled::complete);
-		merge.onMerged.accept(new PushPull.MergeResult(merge.livenessDiffers, merge.foundNewMembers, merge.onlySelf,
-				!merge.remote.searching() && merge.remote.userState().length > 0, merge.handled));
+		merge.onMerged.accept(
+				new PushPull.MergeResult(merge.livenessDiffers, merge.foundNewMembers, merge.onlySelf, merge.handled));
 		this.merges.remove();
 		if (isMerging()) {
 			this.context.runtime().execute(() -> startMerge(this.merges.element()));
