@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 import io.membership.ClusterMember;
+import io.membership.ConfigException;
 import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.TopicNetwork;
@@ -21,6 +22,7 @@ import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.wire.Message;
+import io.membership.internal.wire.Tags;
 import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,9 +71,20 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		return this.stopped;
 	}
 
+	void checkTagFits() {
+		try {
+			this.channelSupport.checkTagFits();
+		}
+		catch (ConfigException ex) {
+			throw new ConfigException("tags",
+					"they leave no room for the tag " + ChannelSupport.TAG + ", which jobs and channels need.",
+					"Shorten or remove a tag, as all tags share " + Tags.MAX_BYTES + " bytes.");
+		}
+	}
+
 	/** Opens a channel. Any thread. */
 	Channel open(StateChannelConfig settings, ReplicatedState state, ChannelMetrics metrics) {
-		this.channelSupport.checkTagFits();
+		checkTagFits();
 		Channel channel = new Channel(this.host, metrics, this.peersWithChannels, settings, state, this::close);
 		// Reserve room for the channels tag before returning, so that tags which the
 		// application sets next cannot use it up.

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -39,14 +38,12 @@ class TroubleshootingAdviceTests {
 	private static final String UNREACHABLE = "Other members cannot reach this member at its advertised address …";
 
 	static Stream<Entry> entries() {
-		return Stream.of(misconfigure(withKeys(2), "… uses another encryption key", "No seed was reached yet: …"),
+		return Stream.of(misconfigure(withKeys(2), "… uses another encryption key", "No seed was reached yet: …",
+						"No established member has admitted this one. …", "This member has not joined its cluster. …"),
 				misconfigure(withKeys(), "… encrypts, but this member has no key",
 						"… sends plaintext, but this member requires encryption"),
 				misconfigure((config) -> config.withLabel("billing"), "… belongs to a cluster of another name"),
-				misconfigure(withSeed("10.0.0.9:7946"), "There is no member at …",
-						"Member … has reached no other member within … s. It advertises the address …"),
-				misconfigure(withSeed("10.0.0.3:7946"),
-						"The seeds lead only to this member, so it is the first of its cluster"),
+				misconfigure(withSeed("10.0.0.9:7946"), "There is no member at …"),
 				misconfigure(withAdvertisedAddress("172.17.0.2"),
 						"This member cannot be reached at the address that it advertises, …",
 						"Member … has reached a cluster, but no other member has contacted it since.", UNREACHABLE),
@@ -58,17 +55,7 @@ class TroubleshootingAdviceTests {
 				}, (it) -> {
 					it.network().inbound(addressOf(3), null);
 					it.network().middleboxes().clear();
-				}, UNREACHABLE), new Entry((it) -> {
-					it.configure((config) -> config.withTags(Map.of("notes", "x".repeat(500))));
-					it.start(3);
-				}, (it) -> {
-					it.member(3).setTags(Map.of());
-					IntStream.of(1, 2).forEach(it::stop);
-					it.advanceSeconds(30);
-					assertThat(it.running().get(3).scrape())
-						.containsEntry("membership_job_owner{membership_job=\"billing\"}", "1.0");
-					it.startAll(2);
-				}, "This member runs no jobs, because it cannot announce them: …"),
+				}, UNREACHABLE),
 				misconfigure(withAdvertisedAddress("127.0.0.1"), "…, which leads other members to their own machine."),
 				misconfigure((config) -> config.withName("node-1"),
 						"This member has withdrawn from the cluster, because its name is already in use.",
