@@ -180,6 +180,9 @@ public sealed interface Message {
 		 */
 		public static final int CAPABILITY_RECIPIENT_CHECK = 16;
 
+		/** Capability: accepts updates of job reports, if it has jobs. */
+		public static final int CAPABILITY_JOB_UPDATES = 8;
+
 		/** Capability: reliable topics and state channels. */
 		public static final int CAPABILITY_CHANNELS = 4;
 

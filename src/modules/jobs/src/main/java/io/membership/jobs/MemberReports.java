@@ -210,7 +210,7 @@ final class MemberReports implements ReplicatedState {
 			return false;
 		}
 		int capabilities = member.state().extensions();
-		return (capabilities & Message.Alive.CAPABILITY_LINKS) == 0
+		return (capabilities & Message.Alive.CAPABILITY_JOB_UPDATES) == 0
 				&& ((capabilities & Message.Alive.CAPABILITY_CHANNELS) != 0 || this.reports.containsKey(peer));
 	}
 

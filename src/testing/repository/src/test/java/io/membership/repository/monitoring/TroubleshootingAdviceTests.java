@@ -38,7 +38,8 @@ class TroubleshootingAdviceTests {
 	private static final String UNREACHABLE = "Other members cannot reach this member at its advertised address …";
 
 	static Stream<Entry> entries() {
-		return Stream.of(misconfigure(withKeys(2), "… uses another encryption key", "No seed was reached yet: …",
+		return Stream.of(
+				misconfigure(withKeys(2), "… uses another encryption key", "No seed was reached yet: …",
 						"No established member has admitted this one. …", "This member has not joined its cluster. …"),
 				misconfigure(withKeys(), "… encrypts, but this member has no key",
 						"… sends plaintext, but this member requires encryption"),
