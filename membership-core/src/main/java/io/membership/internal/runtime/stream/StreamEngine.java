@@ -112,12 +112,12 @@ public final class StreamEngine {
 		connection.setListener(new InboundStream(this, connection, from, permit));
 	}
 
-	/** See {@link Transport#sendFrame}. */
+	/** See {@link io.membership.internal.runtime.Transport#sendFrame}. */
 	public void sendFrame(InetSocketAddress to, byte[] frame, Duration timeout, ExchangeCallback callback) {
 		openStream(to, frame, timeout, null, callback);
 	}
 
-	/** See {@link Transport#exchange}. */
+	/** See {@link io.membership.internal.runtime.Transport#exchange}. */
 	public void exchange(InetSocketAddress to, byte[] request, Duration timeout, ExchangeCallback callback) {
 		openStream(to, request, timeout, handler().replyScanner(), callback);
 	}
@@ -131,7 +131,7 @@ public final class StreamEngine {
 		}
 	}
 
-	/** See {@link Transport#sendOnLink}. */
+	/** See {@link io.membership.internal.runtime.Transport#sendOnLink}. */
 	public void sendOnLink(String member, InetSocketAddress to, LinkTransfer transfer) {
 		if (!this.closed) {
 			this.outboundLinks.getOrOpen(this, new OutboundLinks.Peer(member, to)).send(transfer);
