@@ -124,11 +124,16 @@ class SmallHeapTests {
 			return;
 		}
 		int start = output.length();
+		if (way == Way.DENSE_STATE || way == Way.SPARSE_STATE) {
+			// Otherwise, the startup fails after a minute, as RollingRestartTests shows
+			this.advice.add("membership.wait-for-join=0s");
+		}
 		send(way, largerCount, largerBytes);
 		eventually(() -> assertThat(limitWarnings(output, start))
 			.anyMatch((line) -> line.contains("raise membership." + setting)));
 		assertThat(limitWarnings(output, start)).noneMatch((line) -> line.contains("sends more than"));
 		this.applications.closeAll();
+		this.advice.clear();
 		this.advice.add("membership." + setting + "=" + RAISED.get(setting));
 		assertDelivered(way, largerCount, largerBytes, output);
 	}
