@@ -14,7 +14,6 @@ import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.Transport.LinkTransfer;
-import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.PacketCodec;
@@ -53,9 +52,6 @@ public final class Links {
 		}
 
 	}
-
-	/** Room for the label, the encryption and the type around a payload. */
-	private static final int ENVELOPE_BYTES = 1024;
 
 	/** Estimated memory of an outbound stream, without its message. */
 	private static final int STREAM_OVERHEAD_BYTES = 8192;
@@ -106,11 +102,6 @@ public final class Links {
 	public boolean isSupportedBy(String member) {
 		NodeRecord node = this.table.get(member);
 		return node != null && node.supportsExtension(Message.Alive.CAPABILITY_LINKS);
-	}
-
-	/** Returns the size of the largest payload or body that this member would accept. */
-	public int maxMessageBytes() {
-		return (int) Math.max(0, Math.min(TransportOptions.DEFAULT_MAX_FRAME_BYTES, this.budgetBytes) - ENVELOPE_BYTES);
 	}
 
 	/** Encodes a message when its turn on a link has come. */
