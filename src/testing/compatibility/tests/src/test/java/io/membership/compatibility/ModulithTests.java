@@ -27,7 +27,7 @@ class ModulithTests {
 	void aModuleListenerOfARemoteEventIsRefusedBecauseItsWorkWouldBeRepeated() {
 		ApplicationProcess application = this.applications.launch("modulith", ModulithApplication.class,
 				Map.of("remedy", false));
-		assertThat(application.awaitExit()).isNotZero();
+		assertThat(application.process().awaitExit()).isNotZero();
 		assertThat(application.log()).contains("Spring Modulith", "a separate event without @RemoteEvent");
 	}
 
