@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.Keyring;
+import io.membership.gossip.internal.ArrivalSteps;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
-import io.membership.gossip.internal.sync.Arrival;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
@@ -350,7 +350,7 @@ class ArrivalTests {
 	}
 
 	private static CompletableFuture<?> startup(SimulatedMember member) {
-		return InternalMemberlist.of(member.memberlist()).onArrival(Arrival::whenAttempted);
+		return InternalMemberlist.of(member.memberlist()).onArrival(ArrivalSteps::whenAttempted);
 	}
 
 	private static ArrivalState state(SimulatedMember member) {

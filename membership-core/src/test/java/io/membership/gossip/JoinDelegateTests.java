@@ -19,9 +19,9 @@ import ch.qos.logback.classic.Level;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.config.DefaultGossipHooks;
+import io.membership.gossip.internal.ArrivalSteps;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
-import io.membership.gossip.internal.sync.Arrival;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.wire.Message;
@@ -88,7 +88,7 @@ class JoinDelegateTests {
 				.write(MessageCodec.encodeStream(new Message.PushPull(false, List.of(), new byte[1])));
 			awaitLatch(merging, "the merge");
 		}
-		CompletableFuture<?> startup = restarted.onArrival(Arrival::whenAttempted);
+		CompletableFuture<?> startup = restarted.onArrival(ArrivalSteps::whenAttempted);
 		letTimersRun(restarted, Duration.ofMillis(100));
 		assertThat(startup).isNotDone();
 		this.release.countDown();
@@ -237,7 +237,7 @@ class JoinDelegateTests {
 					}))));
 		awaitLatch(asked, "the delegate");
 		eventually(() -> assertThat(joiner.metrics().count(Counter.PUSH_PULLS)).isPositive());
-		CompletableFuture<?> startup = joiner.onArrival(Arrival::whenAttempted);
+		CompletableFuture<?> startup = joiner.onArrival(ArrivalSteps::whenAttempted);
 		letTimersRun(joiner, Duration.ofMillis(100));
 		assertThat(startup).isNotDone();
 		this.release.countDown();
@@ -322,7 +322,7 @@ class JoinDelegateTests {
 		awaitLatch(outsiderAsked, "the delegate");
 		CompletableFuture<JoinResult> join = join(joiner, real("seed", storing("old")));
 		awaitLatch(merging, "the merge");
-		CompletableFuture<?> startup = InternalMemberlist.of(joiner).onArrival(Arrival::whenAttempted);
+		CompletableFuture<?> startup = InternalMemberlist.of(joiner).onArrival(ArrivalSteps::whenAttempted);
 		join(real("later", storing("later")), joiner);
 		eventually(() -> assertThat(joiner.gossipMember("later")).isPresent());
 		assertThat(join).isNotDone();

@@ -14,7 +14,6 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.gossip.internal.node.ProtocolExtension;
-import io.membership.gossip.internal.sync.Arrival;
 import io.membership.internal.runtime.TransportFactory;
 
 /** The operations of a {@link Memberlist} that only this library uses. */
@@ -34,11 +33,11 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 
 	/**
 	 * Waits for a step of the current run's arrival.
-	 * @param step selects a future, such as {@link Arrival#whenDecided}
+	 * @param step selects a future, such as {@link ArrivalSteps#whenDecided}
 	 * @return completes in the same way, off the event loop; fails if the member stops
 	 * first
 	 */
-	CompletableFuture<?> onArrival(Function<Arrival, CompletableFuture<?>> step);
+	CompletableFuture<?> onArrival(Function<ArrivalSteps, CompletableFuture<?>> step);
 
 	/**
 	 * Returns whether this member is adding the initial members of a large cluster.

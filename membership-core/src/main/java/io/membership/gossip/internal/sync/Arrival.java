@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 import io.membership.gossip.ArrivalState;
 import io.membership.gossip.internal.ArrivalException;
-import io.membership.gossip.internal.address.Exposure;
+import io.membership.gossip.internal.ArrivalSteps;
+import io.membership.gossip.internal.Exposure;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
@@ -42,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * </pre> A refused or failed member whose application runs anyway keeps trying, and can
  * still become established. Confined to the event loop, where its futures complete.
  */
-public final class Arrival {
+public final class Arrival implements ArrivalSteps {
 
 	private static final Logger logger = LoggerFactory.getLogger(Arrival.class);
 
@@ -108,35 +109,24 @@ public final class Arrival {
 		return this.state;
 	}
 
-	/**
-	 * Completes when an application that holds no state can start: the seeds have been
-	 * tried once, and the delegates have handled the states that have arrived. If a seed
-	 * has refused this member or a delegate merges state, it includes
-	 * {@link #whenDecided()}.
-	 */
+	@Override
 	public CompletableFuture<?> whenAttempted() {
 		return this.attempted.thenCompose((done) -> (this.joiner.mergesState() || this.evidence.refusal() != null)
 				? whenDecided() : CompletableFuture.completedFuture(this.state))
 			.thenCompose((state) -> whenMerged());
 	}
 
-	/**
-	 * Completes when this member is established, or fails with an
-	 * {@link ArrivalException} if it is refused or cannot fetch the state.
-	 */
+	@Override
 	public CompletableFuture<ArrivalState> whenDecided() {
 		return this.state.isEstablished() ? this.established : this.decided;
 	}
 
-	/** Completes when this member is established, however long that takes. */
+	@Override
 	public CompletableFuture<ArrivalState> whenEstablished() {
 		return this.established;
 	}
 
-	/**
-	 * Completes when this many members are present, including this one, and the delegates
-	 * have handled the states that have arrived by then.
-	 */
+	@Override
 	public CompletableFuture<?> whenPresent(int members) {
 		PresenceWait wait = new PresenceWait(members, new CompletableFuture<>());
 		this.presenceWaits.add(wait);

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.membership.ConfigException;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.ArrivalSteps;
 import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.gossip.internal.sync.Arrival;
 import io.membership.internal.runtime.Futures;
 import io.membership.spring.internal.LocalNode;
 import org.jspecify.annotations.Nullable;
@@ -136,11 +136,11 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		InternalMemberlist member = this.node.memberlist();
 		boolean expectsOthers = this.failFast || this.minMembers > 2 || !member.config().seeds().isEmpty();
 		if (this.joinTimeout == null || !expectsOthers) {
-			StartupWait.await(member.onArrival(Arrival::whenAttempted));
+			StartupWait.await(member.onArrival(ArrivalSteps::whenAttempted));
 			return;
 		}
 		CompletableFuture<?> enough = Futures.withTimeout(member.onArrival(this::whenEnoughMembers), this.joinTimeout);
-		StartupWait.await(member.onArrival(Arrival::whenAttempted));
+		StartupWait.await(member.onArrival(ArrivalSteps::whenAttempted));
 		StartupWait.await(enough);
 		// The first attempt can outlast the timeout, and still find the members.
 		int present = this.node.memberCounts().present();
@@ -150,7 +150,7 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	}
 
 	/** Fails as soon as the arrival does, even after the first attempt. */
-	private CompletableFuture<?> whenEnoughMembers(Arrival arrival) {
+	private CompletableFuture<?> whenEnoughMembers(ArrivalSteps arrival) {
 		CompletableFuture<?> present = arrival.whenPresent(this.minMembers);
 		return CompletableFuture.anyOf(present, arrival.whenDecided().thenCompose((state) -> present));
 	}

@@ -16,6 +16,7 @@ import io.membership.gossip.ArrivalState;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
+import io.membership.gossip.internal.ArrivalSteps;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.sync.Arrival;
 import io.membership.seeds.internal.AnnouncingSeedProvider;
@@ -201,7 +202,8 @@ class MembershipLifecycleTests {
 		InternalMemberlist member = InternalMemberlist.of(memberlist(config));
 		Arrival arrival = mock(Arrival.class, (call) -> call.getMethod().getName().equals("whenPresent")
 				? new CompletableFuture<>() : CompletableFuture.completedFuture(ArrivalState.FIRST));
-		willAnswer((call) -> call.<Function<Arrival, ?>>getArgument(0).apply(arrival)).given(member).onArrival(any());
+		willAnswer((call) -> call.<Function<ArrivalSteps, ?>>getArgument(0).apply(arrival)).given(member)
+			.onArrival(any());
 		return member;
 	}
 

@@ -27,7 +27,10 @@ class ConfigurationMetadataTests {
 			.doesNotContainIgnoringCase("default:");
 		if (property.type().equals("java.lang.Boolean")) {
 			assertThat(property.description()).startsWith("Whether ");
-			assertThat(property.defaultValue()).isInstanceOf(Boolean.class);
+			// the absence of this one has a meaning that neither value has
+			if (!property.name().equals("membership.encryption.required")) {
+				assertThat(property.defaultValue()).isInstanceOf(Boolean.class);
+			}
 		}
 		if (property.type().startsWith("java.util.Map")) {
 			assertThat(property.description()).startsWith("Map of ");

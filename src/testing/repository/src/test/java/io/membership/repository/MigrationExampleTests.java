@@ -12,6 +12,7 @@ import java.util.Set;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.channel.ReplicatedState;
+import io.membership.channel.autoconfigure.MembershipChannelsAutoConfiguration;
 import io.membership.jobs.NoQuorumException;
 import io.membership.jobs.Owners;
 import io.membership.jobs.autoconfigure.MembershipJobsAutoConfiguration;
@@ -104,7 +105,8 @@ class MigrationExampleTests {
 		return context;
 	}
 
-	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, MembershipJobsAutoConfiguration.class })
+	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, MembershipChannelsAutoConfiguration.class,
+			MembershipJobsAutoConfiguration.class })
 	static class Application {
 
 	}

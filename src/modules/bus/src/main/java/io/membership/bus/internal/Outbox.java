@@ -18,6 +18,7 @@ import io.membership.channel.internal.topic.Topic;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.ArrivalState;
+import io.membership.gossip.internal.ArrivalSteps;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.sync.Arrival;
 import io.membership.internal.runtime.BacklogCounter;
@@ -136,7 +137,7 @@ final class Outbox {
 		finally {
 			this.lock.unlock();
 		}
-		return this.cluster.memberlist().onArrival(Arrival::whenDecided).handle((state, failure) -> null);
+		return this.cluster.memberlist().onArrival(ArrivalSteps::whenDecided).handle((state, failure) -> null);
 	}
 
 	/** Queues a message; returns {@code false} if there was no room in time. */

@@ -42,13 +42,13 @@ public final class MembershipChannelsAutoConfiguration {
 	}
 
 	@Bean
-	StateWait.Phase membershipChannelStateAfterModules(StateWait wait) {
-		return new StateWait.Phase(wait, LifecyclePhases.AFTER_MODULES);
+	StateWaitLifecycle membershipChannelStateAfterModules(StateWait wait) {
+		return new StateWaitLifecycle(wait, LifecyclePhases.AFTER_MODULES);
 	}
 
 	@Bean
-	StateWait.Phase membershipChannelStateBeforeWebServer(StateWait wait) {
-		return new StateWait.Phase(wait, LifecyclePhases.BEFORE_WEB_SERVER);
+	StateWaitLifecycle membershipChannelStateBeforeWebServer(StateWait wait) {
+		return new StateWaitLifecycle(wait, LifecyclePhases.BEFORE_WEB_SERVER);
 	}
 
 	@Configuration(proxyBeanMethods = false)

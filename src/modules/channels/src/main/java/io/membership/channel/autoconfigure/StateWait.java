@@ -1,10 +1,8 @@
 package io.membership.channel.autoconfigure;
 
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.channel.internal.InternalChannels;
-import io.membership.spring.internal.lifecycle.MembershipLifecycle;
 import io.membership.spring.internal.lifecycle.StartupWait;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -63,41 +61,10 @@ final class StateWait implements SmartApplicationListener, AopInfrastructureBean
 		return false;
 	}
 
-	private void await() {
+	void await() {
 		if (this.enabled) {
 			StartupWait.await(this.channels.whenFetched());
 		}
-	}
-
-	/** Waits in one phase of each start of the context. */
-	static final class Phase extends MembershipLifecycle {
-
-		private final StateWait wait;
-
-		private volatile boolean running;
-
-		Phase(StateWait wait, int phase) {
-			super(phase);
-			this.wait = wait;
-		}
-
-		@Override
-		public void start() {
-			this.wait.await();
-			this.running = true;
-		}
-
-		@Override
-		protected CompletableFuture<?> stopAsync() {
-			this.running = false;
-			return CompletableFuture.completedFuture(null);
-		}
-
-		@Override
-		public boolean isRunning() {
-			return this.running;
-		}
-
 	}
 
 }

@@ -10,11 +10,13 @@ import io.membership.jobs.internal.JobsRuntime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
+
 /**
  * Announces the scope in a tag, so that {@link Owners} assigns no keys to other
  * applications, which would never do the work.
  */
-final class ScopeTag {
+final class ScopeTag implements AopInfrastructureBean {
 
 	/** Holds a hash of the scope, which takes little of the limited room for tags. */
 	private static final String NAME = "_jobs";

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 
 import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.sync.Arrival;
+import io.membership.gossip.internal.ArrivalSteps;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.QuorumConfig;
 import io.membership.jobs.internal.guard.SimulatedScheduler;
@@ -74,10 +74,10 @@ final class Instance {
 			scheduleJobs();
 		}
 		this.node.memberlist()
-			.onArrival(Arrival::whenAttempted)
+			.onArrival(ArrivalSteps::whenAttempted)
 			.thenCompose((attempted) -> after(timeToOpen))
 			.thenCompose((elapsed) -> CompletableFuture.allOf(this.store.open(this.node),
-					this.node.memberlist().onArrival(Arrival::whenDecided)))
+					this.node.memberlist().onArrival(ArrivalSteps::whenDecided)))
 			.whenComplete((started, failure) -> outsideOfMember(() -> onStartupEnded(failure, !schedulesEarly)));
 	}
 

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.membership.internal.wire.MessageType;
 import io.membership.jobs.OnOwner;
 import io.membership.testing.PrometheusQuery;
 import io.membership.testing.PrometheusServer;
@@ -61,8 +62,8 @@ class DashboardTests {
 		for (SampleProcess member : this.members) {
 			eventually(() -> assertThat(member.messages()).containsExactly("hello"));
 		}
-		sendGarbage(seed);
-		awaitValues(1, "membership_drops_total > 0");
+		sendPacketOfAnotherCluster(seed);
+		awaitValues(1, "membership_drops_total{reason=\"label_mismatch\"} > 0");
 		this.members.get(2).kill();
 		awaitValues(2, "membership_members{status=\"failed\"} == 1");
 		awaitValues(2, "membership_job_owner == 1");
@@ -124,10 +125,11 @@ class DashboardTests {
 		return queries.stream().filter((query) -> !hasNoData(query)).toList();
 	}
 
-	private static void sendGarbage(SampleProcess member) throws IOException {
+	private static void sendPacketOfAnotherCluster(SampleProcess member) throws IOException {
 		URI address = URI.create("udp://" + member.address());
 		try (DatagramSocket socket = new DatagramSocket()) {
-			socket.send(new DatagramPacket(new byte[] { 99 }, 1,
+			byte[] labeled = { (byte) MessageType.LABEL, 1, 'x', 0 };
+			socket.send(new DatagramPacket(labeled, labeled.length,
 					new InetSocketAddress(address.getHost(), address.getPort())));
 		}
 	}

@@ -1,5 +1,6 @@
 package io.membership.jobs.internal.guard;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.SmartApplicationListener;
@@ -9,7 +10,7 @@ import org.springframework.context.event.SmartApplicationListener;
  * listener has scheduled them at startup, and after a refresh by Spring Cloud. Both
  * listeners have the lowest precedence, and Spring's is registered first.
  */
-public final class SchedulingListener implements SmartApplicationListener {
+public final class SchedulingListener implements SmartApplicationListener, AopInfrastructureBean {
 
 	private static final String SCOPE_REFRESHED_EVENT = "org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent";
 

@@ -1,0 +1,36 @@
+package io.membership.channel.autoconfigure;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+
+/** Runs the {@link StateWait} in one phase of each start of the context. */
+final class StateWaitLifecycle extends MembershipLifecycle {
+
+	private final StateWait wait;
+
+	private volatile boolean running;
+
+	StateWaitLifecycle(StateWait wait, int phase) {
+		super(phase);
+		this.wait = wait;
+	}
+
+	@Override
+	public void start() {
+		this.wait.await();
+		this.running = true;
+	}
+
+	@Override
+	protected CompletableFuture<?> stopAsync() {
+		this.running = false;
+		return CompletableFuture.completedFuture(null);
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+}
