@@ -128,7 +128,7 @@ class DashboardTests {
 	private static void sendPacketOfAnotherCluster(SampleProcess member) throws IOException {
 		URI address = URI.create("udp://" + member.address());
 		try (DatagramSocket socket = new DatagramSocket()) {
-			byte[] labeled = { (byte) MessageType.LABEL, 1, 'x', 0 };
+			byte[] labeled = { (byte) MessageType.LABEL, 1, 'x', (byte) MessageType.USER.code(), 0 };
 			socket.send(new DatagramPacket(labeled, labeled.length,
 					new InetSocketAddress(address.getHost(), address.getPort())));
 		}
