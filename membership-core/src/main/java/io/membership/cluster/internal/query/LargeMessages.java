@@ -13,6 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
 
 import io.membership.cluster.internal.base.ClusterContext;
+import io.membership.gossip.internal.Transfer;
 import io.membership.gossip.internal.send.Links;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,7 @@ public final class LargeMessages {
 	}
 
 	/** A place in the queue of a link. */
-	private final class Turn implements Links.Transfer {
+	private final class Turn implements Transfer {
 
 		private final Recipient recipient;
 

@@ -1,6 +1,5 @@
 package io.membership.gossip.internal.send;
 
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.Transfer;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
@@ -25,33 +25,6 @@ import org.jspecify.annotations.Nullable;
  * connections beyond its limit for one address. Confined to the event loop.
  */
 public final class Links {
-
-	/**
-	 * A message that waits for its turn. Its methods are called on the event loop, never
-	 * from within {@link Links#send}. Unless it is withdrawn or the member stops, exactly
-	 * one of {@link #acknowledged} and {@link #failed} is called.
-	 */
-	public interface Transfer {
-
-		/**
-		 * Called at most once, when its turn has come.
-		 * @return a user or extension message, or {@code null} to withdraw it
-		 */
-		@Nullable Message message();
-
-		/** The peer has read the message. */
-		default void acknowledged() {
-		}
-
-		/**
-		 * The connection broke, was silent or was refused, possibly before the turn of
-		 * the message. If its turn had come, it may still have arrived.
-		 * @param cause a {@link java.net.SocketTimeoutException} if the peer was silent
-		 */
-		default void failed(IOException cause) {
-		}
-
-	}
 
 	/** Estimated memory of an outbound stream, without its message. */
 	private static final int STREAM_OVERHEAD_BYTES = 8192;

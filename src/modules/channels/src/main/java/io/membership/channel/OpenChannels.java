@@ -14,10 +14,10 @@ import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.TopicNetwork;
 import io.membership.channel.internal.topic.Topics;
 import io.membership.gossip.internal.GossipDrop;
+import io.membership.gossip.internal.Transfer;
 import io.membership.gossip.internal.node.ChannelSupport;
 import io.membership.gossip.internal.node.ExtensionHandler;
 import io.membership.gossip.internal.node.ExtensionHost;
-import io.membership.gossip.internal.send.Links;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.NodeRuntime;
@@ -241,7 +241,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	}
 
 	@Override
-	public void sendOnLink(String member, InetSocketAddress to, Links.Transfer transfer) {
+	public void sendOnLink(String member, InetSocketAddress to, Transfer transfer) {
 		this.host.links().send(member, to, transfer);
 	}
 

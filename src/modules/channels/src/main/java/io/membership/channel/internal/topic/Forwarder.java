@@ -3,7 +3,7 @@ package io.membership.channel.internal.topic;
 import java.io.IOException;
 
 import io.membership.channel.internal.topic.TopicPacket.Data;
-import io.membership.gossip.internal.send.Links;
+import io.membership.gossip.internal.Transfer;
 import io.membership.internal.wire.Message;
 
 /**
@@ -37,7 +37,7 @@ final class Forwarder {
 		}
 	}
 
-	private final class Forwarded implements Links.Transfer {
+	private final class Forwarded implements Transfer {
 
 		private final Message.Extension message;
 

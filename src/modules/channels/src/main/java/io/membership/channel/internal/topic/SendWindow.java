@@ -11,7 +11,7 @@ import io.membership.channel.internal.topic.TopicPacket.Position;
 import io.membership.channel.internal.topic.TopicPacket.Range;
 import io.membership.channel.internal.topic.TopicPacket.Segment;
 import io.membership.channel.internal.topic.TopicPacket.Status;
-import io.membership.gossip.internal.send.Links;
+import io.membership.gossip.internal.Transfer;
 import io.membership.internal.SafeText;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
@@ -355,7 +355,7 @@ final class SendWindow {
 	 * A segment for a link. It is encoded only when its turn comes, so that the receivers
 	 * share the copy in the buffer while they wait.
 	 */
-	private final class SegmentTransfer implements Links.Transfer {
+	private final class SegmentTransfer implements Transfer {
 
 		/** If the route has changed since, the transfer is presumed stuck. */
 		final long forwarderWhenQueued = SendWindow.this.peer.currentForwarder(SendWindow.this.peers.now());

@@ -2,7 +2,7 @@ package io.membership.channel.internal.topic;
 
 import java.net.InetSocketAddress;
 
-import io.membership.gossip.internal.send.Links;
+import io.membership.gossip.internal.Transfer;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.wire.Message;
 
@@ -18,7 +18,7 @@ public interface TopicNetwork {
 	void send(InetSocketAddress to, Message.Extension message);
 
 	/** Queues a message for the link to a member that announces links. */
-	void sendOnLink(String member, InetSocketAddress to, Links.Transfer transfer);
+	void sendOnLink(String member, InetSocketAddress to, Transfer transfer);
 
 	/**
 	 * Sends the alive message of the local member to a peer that may not know its run.

@@ -18,7 +18,7 @@ import io.membership.channel.internal.topic.TopicPacket.Route;
 import io.membership.channel.internal.topic.TopicPacket.Segment;
 import io.membership.channel.internal.topic.TopicPacket.Status;
 import io.membership.channel.internal.topic.TopicPacket.StreamId;
-import io.membership.gossip.internal.send.Links;
+import io.membership.gossip.internal.Transfer;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.MemoryBudget;
@@ -299,7 +299,7 @@ class TopicFuzzTests {
 		}
 
 		@Override
-		public void sendOnLink(String member, InetSocketAddress to, Links.Transfer transfer) {
+		public void sendOnLink(String member, InetSocketAddress to, Transfer transfer) {
 			this.world.runtime.execute(() -> {
 				if (transfer.message() instanceof Message.Extension message) {
 					send(to, message);

@@ -9,7 +9,7 @@ import java.util.function.BiPredicate;
 
 import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicMetrics.Counter;
-import io.membership.gossip.internal.send.Links;
+import io.membership.gossip.internal.Transfer;
 import io.membership.internal.runtime.BacklogCounter;
 import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.NodeRuntime;
@@ -207,7 +207,7 @@ class TopicLinkTests {
 		}
 
 		@Override
-		public void sendOnLink(String member, InetSocketAddress to, Links.Transfer transfer) {
+		public void sendOnLink(String member, InetSocketAddress to, Transfer transfer) {
 			Node target = TopicLinkTests.this.nodes.get(to.getPort());
 			assertThat(target.links).isTrue();
 			this.transfers++;
