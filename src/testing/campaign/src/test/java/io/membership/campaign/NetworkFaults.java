@@ -67,6 +67,7 @@ final class NetworkFaults {
 	}
 
 	static void noTcp(ActiveFault fault) {
+		fault.blockTcp();
 		inbound(fault, LinkConditions.GOOD.withStreamsBlocked());
 	}
 
