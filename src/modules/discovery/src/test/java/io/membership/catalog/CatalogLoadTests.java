@@ -24,7 +24,8 @@ class CatalogLoadTests {
 			.subscribe((event) -> this.load.arrived(event.instance().service().port() - 1));
 		NodeFaults receiver = this.cluster.node(1).member.faults();
 		receiver.slow(Duration.ofMillis(10));
-		double capacity = this.load.measureCapacity(120);
+		// Not measured, because changes share segments: throughput grows with the load.
+		double capacity = 120;
 		this.load.assertRecovery(capacity, receiver::pause);
 		this.load.assertRecovery(capacity, receiver::stickBlocking);
 		this.cluster.awaitAgreement(5);
