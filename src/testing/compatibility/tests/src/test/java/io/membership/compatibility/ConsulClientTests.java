@@ -38,7 +38,8 @@ class ConsulClientTests {
 					DiscoveryApplication.class, "--spring.application.name=callee", "--server.port=8080",
 					"--management.server.port=8081", "--spring.cloud.consul.enabled=false",
 					"--membership.services.consul.url=" + consul.agent().url(),
-					"--membership.services.consul.time-to-live=10m");
+					"--membership.services.consul.time-to-live=10m",
+					"--membership.encryption.keys=MDEyMzQ1Njc4OWFiY2RlZg==");
 			TestProcess caller = start(network.addHost("caller").connect("eth0", "lan", "10.7.0.3/24"),
 					ConsulCallerApplication.class, "--spring.main.web-application-type=none",
 					"--membership.enabled=false", "--spring.cloud.consul.host=10.7.0.1",
