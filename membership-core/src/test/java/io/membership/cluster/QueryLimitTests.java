@@ -42,6 +42,22 @@ class QueryLimitTests extends ClusterScenario {
 	}
 
 	@Test
+	void queriesThatGossipDeliversFirstDoNotOverflowTheDirectCopies() {
+		form(4, (config) -> config, (gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20)));
+		this.nodes.forEach(ClusterScenario::answerWithName);
+		List<CompletableFuture<QueryResult>> accepted = new ArrayList<>();
+		for (int round = 0; round < 100; round++) {
+			accepted.addAll(sendAccepted(node(0), QueryRequest.of("load", new byte[30]), 30));
+			this.world.advance(Duration.ofMillis(10));
+		}
+		run(10);
+		assertThat(accepted).hasSizeGreaterThan(500)
+			.filteredOn((result) -> result.join().answers().size() < 4)
+			.size()
+			.isZero();
+	}
+
+	@Test
 	void aQueryThatOnlyWaitsForAnswersDoesNotHoldUpOthers() {
 		form(3);
 		QueryRequest request = QueryRequest.of("load", new byte[0]).withTimeout(Duration.ofMinutes(1));

@@ -67,6 +67,11 @@ public final class SerfBroadcastQueue {
 		return this.queue.isBacklogged() || this.queue.size() > this.maxDepth.getAsInt() / 2;
 	}
 
+	/** Returns whether new messages should wait, so that no direct copy is dropped. */
+	public boolean areDirectCopiesBacklogged() {
+		return this.queue.areDirectCopiesBacklogged();
+	}
+
 	public boolean fitsInPacket(byte[] encoded) {
 		return encoded.length <= this.maxMessageBytes.getAsInt();
 	}

@@ -101,7 +101,7 @@ public final class QuerySender {
 		this.receiver = receiver;
 		this.loopCalls = loopCalls;
 		this.openCalls = new OpenCalls(context.memory().limit());
-		this.throttle = new QueryThrottle(context);
+		this.throttle = new QueryThrottle(context, broadcasts.queries());
 	}
 
 	/** Returns the timeout for the current size of the cluster. Any thread. */

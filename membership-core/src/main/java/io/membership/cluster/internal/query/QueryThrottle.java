@@ -1,5 +1,6 @@
 package io.membership.cluster.internal.query;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -8,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LamportBuffer;
+import io.membership.cluster.internal.base.SerfBroadcastQueue;
 import io.membership.internal.runtime.MemoryBudget;
 
 /**
@@ -28,7 +30,11 @@ final class QueryThrottle {
 	/** Half of the memory of a broadcast queue, which other messages need too. */
 	private static final int BROADCAST_MEMORY_DIVISOR = 20;
 
+	private static final Duration BACKLOG_POLL_INTERVAL = Duration.ofMillis(2);
+
 	private final ClusterContext context;
+
+	private final SerfBroadcastQueue queue;
 
 	/** The number of queries that are waiting or in flight. */
 	private final AtomicInteger acceptedCount = new AtomicInteger();
@@ -39,7 +45,10 @@ final class QueryThrottle {
 
 	private long inFlightBytes;
 
-	QueryThrottle(ClusterContext context) {
+	private boolean pollScheduled;
+
+	QueryThrottle(ClusterContext context, SerfBroadcastQueue queue) {
+		this.queue = queue;
 		this.context = context;
 	}
 
@@ -67,6 +76,12 @@ final class QueryThrottle {
 		long maxBytes = this.context.memory().share(MemoryBudget.Use.BROADCASTS).limit() / BROADCAST_MEMORY_DIVISOR;
 		while (!this.waiting.isEmpty() && this.inFlightCount < this.waiting.element().maxInFlight()
 				&& this.inFlightBytes < maxBytes) {
+			// A query that gossip has delivered is no longer in flight, but its paced
+			// direct copy may still be queued. Such copies would crowd out later ones.
+			if (this.queue.areDirectCopiesBacklogged()) {
+				schedulePoll();
+				return;
+			}
 			WaitingQuery query = this.waiting.remove();
 			this.inFlightCount++;
 			this.inFlightBytes += query.bytes();
@@ -80,6 +95,16 @@ final class QueryThrottle {
 				this.acceptedCount.decrementAndGet();
 				sendWaitingQueries();
 			}));
+		}
+	}
+
+	private void schedulePoll() {
+		if (!this.pollScheduled) {
+			this.pollScheduled = true;
+			this.context.schedule(BACKLOG_POLL_INTERVAL, () -> {
+				this.pollScheduled = false;
+				sendWaitingQueries();
+			});
 		}
 	}
 

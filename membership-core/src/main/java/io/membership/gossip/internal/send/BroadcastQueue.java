@@ -128,7 +128,12 @@ public final class BroadcastQueue {
 
 	/** Returns whether new messages should wait, so that none has to be dropped. */
 	public boolean isBacklogged() {
-		return this.gossipQueue.isHalfFull() || (this.directCopyQueue != null && this.directCopyQueue.isHalfFull());
+		return this.gossipQueue.isHalfFull() || areDirectCopiesBacklogged();
+	}
+
+	/** Returns whether new messages should wait, so that no direct copy is dropped. */
+	public boolean areDirectCopiesBacklogged() {
+		return this.directCopyQueue != null && this.directCopyQueue.isHalfFull();
 	}
 
 }
