@@ -1,6 +1,7 @@
 #!/bin/sh
 # Measures the CPU time and the allocation of a message, beside JGroups or HTTP in the same JVMs, and prints a Markdown
-# table. The default takes up to four minutes on two cores.
+# table. The default takes up to four minutes on two cores. The last column counts the suspicions of all members since
+# the warm-up began; no member fails, so each of them is false.
 #
 #   src/benchmarks/run-cost.sh ["SETUP ROW..."]...
 #   default: "plain events:1000 topic:1000 ask:100 ask:4000 ask:900000" "key events:1000 topic:1000"
@@ -22,8 +23,8 @@ if [ -z "${CLASS_PATH:-}" ]; then
   CLASS_PATH=$here/jvm-peers/target/classes:$(cat "$here/jvm-peers/target/class-path"):$here/harness/target/classes
 fi
 [ $# -gt 0 ] || set -- "plain events:1000 topic:1000 ask:100 ask:4000 ask:900000" "key events:1000 topic:1000"
-echo "| ours / peer | CPU time, ratio | CPU time, µs | allocated, KB | per second | latency, ms | JIT |"
-echo "| --- | ---: | ---: | ---: | ---: | ---: | ---: |"
+echo "| ours / peer | CPU time, ratio | CPU time, µs | allocated, KB | per second | latency, ms | JIT | suspicions |"
+echo "| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |"
 for rows in "$@"; do
   echo "# $rows, load $(cut -d ' ' -f 1-3 /proc/loadavg)" >&2
   case $rows in

@@ -17,6 +17,8 @@ import javax.net.ssl.SSLContext;
 import io.membership.bus.RemoteEvent;
 import io.membership.bus.internal.MessageChannel;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.internal.InternalCluster;
+import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import org.jgroups.JChannel;
@@ -107,6 +109,14 @@ final class CostApplication implements MessageChannel.Receiver, Receiver {
 	boolean knows(int members) {
 		return this.cluster.members().size() == members
 				&& (this.group == null || this.group.getView().size() == members);
+	}
+
+	/** Returns how often this member has suspected another. */
+	long suspicions() {
+		return InternalCluster.of(this.context.getBean(Cluster.class))
+			.memberlist()
+			.metrics()
+			.suspicions(SuspicionOutcome.STARTED);
 	}
 
 	/** Waits until this member has received that many events and byte arrays in all. */

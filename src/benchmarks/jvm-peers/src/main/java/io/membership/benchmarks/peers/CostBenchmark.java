@@ -32,10 +32,13 @@ public final class CostBenchmark {
 
 	private final List<Process> others = new ArrayList<>();
 
+	private final CostApplication application;
+
 	/** The number of broadcasts that each other member must have received. */
 	private long broadcasts;
 
-	private CostBenchmark() {
+	private CostBenchmark(CostApplication application) {
+		this.application = application;
 	}
 
 	/**
@@ -65,11 +68,13 @@ public final class CostBenchmark {
 		}
 		else {
 			List<CostRow> rows = names.stream().map((name) -> CostRow.parse(name, application)).toList();
-			CostBenchmark benchmark = new CostBenchmark();
-			benchmark.formCluster(application, broadcast ? setup.members : 2);
+			CostBenchmark benchmark = new CostBenchmark(application);
+			benchmark.formCluster(broadcast ? setup.members : 2);
+			Usage atStart = benchmark.awaitUsage();
 			benchmark.warmUp(rows, Long.parseLong(args[1]) * rows.size());
 			for (CostRow row : rows) {
-				out.println(format(row, setup, benchmark.measure(row, Integer.parseInt(args[0]))));
+				List<Pair> pairs = benchmark.measure(row, Integer.parseInt(args[0]));
+				out.println(format(row, setup, pairs, benchmark.awaitUsage().since(atStart).suspicions()));
 			}
 		}
 		Runtime.getRuntime().halt(0);
@@ -80,16 +85,16 @@ public final class CostBenchmark {
 		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 		for (String count = in.readLine(); count != null; count = in.readLine()) {
 			application.awaitReceived(Long.parseLong(count));
-			out.println(Usage.ofThisProcess().toLine());
+			out.println(Usage.ofThisProcess(application.suspicions()).toLine());
 		}
 	}
 
-	private void formCluster(CostApplication application, int members) throws Exception {
+	private void formCluster(int members) throws Exception {
 		for (int index = 1; index < members; index++) {
 			this.others.add(Applications.fork(index));
 		}
 		awaitUsage();
-		for (int attempt = 0; !application.knows(members); attempt++) {
+		for (int attempt = 0; !this.application.knows(members); attempt++) {
 			if (attempt == 600) {
 				throw new IllegalStateException("The members did not find each other");
 			}
@@ -143,7 +148,7 @@ public final class CostBenchmark {
 		for (Process other : this.others) {
 			other.outputWriter().append(this.broadcasts + "\n").flush();
 		}
-		Usage sum = new Usage(0, 0, 0);
+		Usage sum = new Usage(0, 0, 0, 0);
 		for (Process other : this.others) {
 			String line = other.inputReader().readLine();
 			if (line == null) {
@@ -151,17 +156,17 @@ public final class CostBenchmark {
 			}
 			sum = sum.plus(Usage.parse(line));
 		}
-		return sum.plus(Usage.ofThisProcess());
+		return sum.plus(Usage.ofThisProcess(this.application.suspicions()));
 	}
 
-	private static String format(CostRow row, Setup setup, List<Pair> pairs) {
+	private static String format(CostRow row, Setup setup, List<Pair> pairs, long suspicions) {
 		Percentiles ratios = percentiles(pairs, (pair) -> pair.ours().cpuMicros() / pair.peer().cpuMicros());
 		long failed = pairs.stream().mapToLong((pair) -> pair.ours().result().failed()).sum();
-		return String.format(Locale.ROOT, "| %s%s%s | %.2f (%.2f to %.2f) | %s | %s | %s | %s | %.0f%% |", row.label(),
-				setup.label, (failed > 0) ? " (" + failed + " of our calls failed)" : "", ratios.at(0.5), ratios.at(0),
-				ratios.at(1), medians(pairs, Turn::cpuMicros), medians(pairs, Turn::allocatedKilobytes),
+		return String.format(Locale.ROOT, "| %s%s%s | %.2f (%.2f to %.2f) | %s | %s | %s | %s | %.0f%% | %d |",
+				row.label(), setup.label, (failed > 0) ? " (" + failed + " of our calls failed)" : "", ratios.at(0.5),
+				ratios.at(0), ratios.at(1), medians(pairs, Turn::cpuMicros), medians(pairs, Turn::allocatedKilobytes),
 				medians(pairs, Turn::perSecond), row.broadcast() ? "" : medians(pairs, Turn::callMillis),
-				percentiles(pairs, Pair::compilerPercent).at(0.5));
+				percentiles(pairs, Pair::compilerPercent).at(0.5), suspicions);
 	}
 
 	private static String medians(List<Pair> pairs, ToDoubleFunction<Turn> metric) {

@@ -15,31 +15,33 @@ import javax.management.ObjectName;
  * @param cpuNanos user and system time, without that of the JIT compilers
  * @param compilerNanos the CPU time of the JIT compilers
  * @param allocatedBytes the bytes allocated on the heap
+ * @param suspicions the suspicions that their members have started
  */
-record Usage(long cpuNanos, long compilerNanos, long allocatedBytes) {
+record Usage(long cpuNanos, long compilerNanos, long allocatedBytes, long suspicions) {
 
-	static Usage ofThisProcess() throws IOException, JMException {
+	static Usage ofThisProcess(long suspicions) throws IOException, JMException {
 		long compilers = readCompilerNanos();
 		return new Usage(attribute(ManagementFactory.OPERATING_SYSTEM_MXBEAN_NAME, "ProcessCpuTime") - compilers,
-				compilers, attribute(ManagementFactory.THREAD_MXBEAN_NAME, "TotalThreadAllocatedBytes"));
+				compilers, attribute(ManagementFactory.THREAD_MXBEAN_NAME, "TotalThreadAllocatedBytes"), suspicions);
 	}
 
 	static Usage parse(String line) {
 		String[] fields = line.split(" ", -1);
-		return new Usage(Long.parseLong(fields[0]), Long.parseLong(fields[1]), Long.parseLong(fields[2]));
+		return new Usage(Long.parseLong(fields[0]), Long.parseLong(fields[1]), Long.parseLong(fields[2]),
+				Long.parseLong(fields[3]));
 	}
 
 	String toLine() {
-		return this.cpuNanos + " " + this.compilerNanos + " " + this.allocatedBytes;
+		return this.cpuNanos + " " + this.compilerNanos + " " + this.allocatedBytes + " " + this.suspicions;
 	}
 
 	Usage plus(Usage other) {
 		return new Usage(this.cpuNanos + other.cpuNanos, this.compilerNanos + other.compilerNanos,
-				this.allocatedBytes + other.allocatedBytes);
+				this.allocatedBytes + other.allocatedBytes, this.suspicions + other.suspicions);
 	}
 
 	Usage since(Usage before) {
-		return plus(new Usage(-before.cpuNanos, -before.compilerNanos, -before.allocatedBytes));
+		return plus(new Usage(-before.cpuNanos, -before.compilerNanos, -before.allocatedBytes, -before.suspicions));
 	}
 
 	double compilerPercent() {
