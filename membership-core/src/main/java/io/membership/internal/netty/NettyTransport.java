@@ -140,6 +140,9 @@ final class NettyTransport implements Transport {
 				.addLast(decoder, new FramedConnection(stream, decoder, this.streamContext, this.streams, permit));
 		}
 		else {
+			if (this.streamContext.options().tls() == null) {
+				stream.config().setRecvByteBufAllocator(new StreamBufferAllocator());
+			}
 			InetSocketAddress from = AddressFamilies.normalize((InetSocketAddress) stream.remoteAddress());
 			NettyConnection connection = new NettyConnection(from);
 			this.streams.accept(connection, from, permit);

@@ -22,6 +22,8 @@ final class PacketBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator
 
 	static final int MAX_PACKET_BYTES = 65536;
 
+	static final int REGION_BYTES = 4 * MAX_PACKET_BYTES;
+
 	/**
 	 * More packets than fit into a receive buffer of 2 MiB: the kernel doubles that, and
 	 * charges at least 768 bytes for a packet.
@@ -51,6 +53,11 @@ final class PacketBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator
 		super(MAX_PACKETS_PER_READ_PASS);
 	}
 
+	/** Returns a view of the unused part of this event loop's region. */
+	static ByteBuf borrow(int maxBytes) {
+		return REGION.get().nextSlice(maxBytes);
+	}
+
 	@Override
 	@SuppressWarnings("deprecation") // The interface that replaces Handle extends it.
 	public Handle newHandle() {
@@ -61,7 +68,7 @@ final class PacketBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator
 
 		@Override
 		public ByteBuf allocate(ByteBufAllocator allocator) {
-			return REGION.get().nextSlice();
+			return borrow(MAX_PACKET_BYTES);
 		}
 
 		@Override
@@ -92,25 +99,23 @@ final class PacketBufferAllocator extends DefaultMaxMessagesRecvByteBufAllocator
 	/** Memory for the packets of one read pass, or of a part of it. */
 	private static final class Region {
 
-		private static final int CAPACITY_BYTES = 4 * MAX_PACKET_BYTES;
-
-		private ByteBuf memory = Unpooled.directBuffer(CAPACITY_BYTES, CAPACITY_BYTES);
+		private ByteBuf memory = Unpooled.directBuffer(REGION_BYTES, REGION_BYTES);
 
 		private int usedBytes;
 
-		ByteBuf nextSlice() {
+		ByteBuf nextSlice(int maxBytes) {
 			if (this.memory.refCnt() == 1) {
 				this.usedBytes = 0;
 			}
-			else if (this.usedBytes > CAPACITY_BYTES - MAX_PACKET_BYTES) {
+			else if (this.usedBytes > REGION_BYTES - MAX_PACKET_BYTES) {
 				ByteBuf full = this.memory;
 				// Only NIO holds enough packets to fill a region. Continue on the heap,
 				// because direct memory can be limited to a few megabytes.
-				this.memory = Unpooled.buffer(CAPACITY_BYTES, CAPACITY_BYTES);
+				this.memory = Unpooled.buffer(REGION_BYTES, REGION_BYTES);
 				full.release();
 				this.usedBytes = 0;
 			}
-			return this.memory.retainedSlice(this.usedBytes, MAX_PACKET_BYTES).clear();
+			return this.memory.retainedSlice(this.usedBytes, Math.min(maxBytes, REGION_BYTES - this.usedBytes)).clear();
 		}
 
 	}
