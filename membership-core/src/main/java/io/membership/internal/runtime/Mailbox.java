@@ -39,8 +39,8 @@ public final class Mailbox<E> {
 
 	private static final Logger logger = LoggerFactory.getLogger(Mailbox.class);
 
-	/** Number of events after which a task yields to the executor's other tasks. */
-	private static final int MAX_BATCH_SIZE = 64;
+	/** Number of events after which a task yields, which wakes another thread. */
+	private static final int MAX_BATCH_SIZE = 512;
 
 	private static final Duration STUCK_RECEIVER_TIMEOUT = Duration.ofSeconds(5);
 

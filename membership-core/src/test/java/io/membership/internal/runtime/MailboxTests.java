@@ -359,14 +359,14 @@ class MailboxTests {
 	@Test
 	void aMailboxYieldsToOtherTasksAfterABatch() {
 		Mailbox<Event> large = mailbox(Limits.of(1000));
-		for (int i = 0; i < 100; i++) {
+		for (int i = 0; i < 1000; i++) {
 			large.put(Event.of("e" + i));
 		}
 		this.work.remove().run();
-		assertThat(this.received.size()).isLessThan(100);
+		assertThat(this.received.size()).isLessThan(1000);
 		assertThat(this.work).hasSize(1);
 		catchUp();
-		assertThat(this.received).hasSize(100);
+		assertThat(this.received).hasSize(1000);
 	}
 
 	/**
