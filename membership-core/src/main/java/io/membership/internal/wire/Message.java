@@ -246,9 +246,21 @@ public sealed interface Message {
 	 * the capability for its kind, because memberlist logs an error for an unknown type.
 	 *
 	 * @param kind selects the extension
-	 * @param body the bytes, whose format depends on the kind
+	 * @param head the beginning of the body
+	 * @param tail the rest of the body, so that a sender need not copy a large payload to
+	 * put a header before it
 	 */
-	record Extension(Kind kind, byte[] body) implements Message {
+	record Extension(Kind kind, byte[] head, byte[] tail) implements Message {
+
+		public Extension(Kind kind, byte[] body) {
+			this(kind, body, new byte[0]);
+		}
+
+		/** Returns the bytes, whose format depends on the kind. */
+		public byte[] body() {
+			return (this.tail.length == 0) ? this.head
+					: new ByteWriter(this.head.length + this.tail.length).raw(this.head).raw(this.tail).toByteArray();
+		}
 
 		@Override
 		public MessageType type() {

@@ -129,7 +129,7 @@ public final class MessageCodec {
 	}
 
 	private static void writeExtension(MsgpackWriter out, Message.Extension extension) {
-		out.raw(new byte[] { (byte) extension.kind().ordinal() }).raw(extension.body());
+		out.raw(new byte[] { (byte) extension.kind().ordinal() }).raw(extension.head()).raw(extension.tail());
 	}
 
 	private static Message.Extension readExtension(MsgpackReader in, int length) throws WireException {

@@ -20,8 +20,8 @@ public final class MsgpackWriter {
 
 	private static final int MAX_FIXMAP_OR_FIXARRAY_SIZE = 15;
 
-	/** Shorter arrays are copied immediately. */
-	private static final int MIN_DEFERRED_BYTES = 64;
+	/** Shorter arrays are copied immediately. The header of a payload is shorter. */
+	private static final int MIN_DEFERRED_BYTES = 256;
 
 	private static final byte[] NO_BYTES = {};
 

@@ -33,9 +33,10 @@ final class Reassembler {
 	}
 
 	/** Parses the payload of a segment. */
-	static Content parseSegment(byte[] payload) throws WireException {
-		ByteReader prefix = new ByteReader(payload, 0);
-		int continued = prefix.boundedVarint(payload.length);
+	static Content parseSegment(Payload segment) throws WireException {
+		byte[] payload = segment.array();
+		ByteReader prefix = new ByteReader(payload, segment.offset());
+		int continued = prefix.boundedVarint(segment.length());
 		if (continued > prefix.remaining()) {
 			throw new WireException(WireDrop.MALFORMED, "malformed segment: truncated");
 		}

@@ -148,10 +148,17 @@ final class ReceiveStream {
 			bufferSegment(segment.number(), new BufferedSegment(segment.payload(), content, created));
 			acknowledgeNoLaterThan(now + TopicPacket.ACK_DELAY_NANOS);
 		}
-		if (data.ackRequested()) {
+		boolean large = segment != null && segment.payload().length() > this.peers.network.maxMessageBytes();
+		if (data.ackRequested() && !large) {
 			acknowledgeNoLaterThan(now);
 		}
 		deliverAndAcknowledge();
+		if (data.ackRequested() && large) {
+			// Answer in a later task, once for all segments that this pass reads from the
+			// link.
+			acknowledgeNoLaterThan(now);
+			this.alarm.fireNoLaterThan(now);
+		}
 		this.relay.onPacket(from, range);
 	}
 
@@ -188,7 +195,7 @@ final class ReceiveStream {
 	 */
 	private boolean tryOverdraw(BufferedSegment segment) {
 		LocalTopic topic = this.firstStreamOfTopic ? this.topicLookup.apply(this.id.topic()) : null;
-		int size = segment.payload().length;
+		int size = segment.payload().length();
 		if (topic == null || (size > this.peers.network.maxMessageBytes() && size > this.reassembler.reservedBytes()
 				&& topic.overdraftBytes > this.memory.limit())) {
 			return false;
@@ -367,10 +374,10 @@ final class ReceiveStream {
 		return (other.segment() > one.segment()) ? other : one;
 	}
 
-	private record BufferedSegment(byte[] payload, Reassembler.Content content, long createdAtNanos) {
+	private record BufferedSegment(Payload payload, Reassembler.Content content, long createdAtNanos) {
 
 		int estimatedBytes() {
-			return SegmentBuffer.ENTRY_OVERHEAD_BYTES + 2 * this.payload.length
+			return SegmentBuffer.ENTRY_OVERHEAD_BYTES + this.payload.array().length + this.payload.length()
 					+ 24 * this.content.startedMessageCount();
 		}
 

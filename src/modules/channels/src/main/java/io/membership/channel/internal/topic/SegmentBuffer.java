@@ -32,10 +32,10 @@ final class SegmentBuffer {
 	 * @param created when its oldest message was queued
 	 * @param messages the number of messages that begin in it
 	 */
-	void add(byte[] payload, long created, int messages) {
+	void add(Payload payload, long created, int messages) {
 		this.entries.put(this.end.segment(), new Entry(this.end, payload, created));
 		this.end = new Position(this.end.segment() + 1, this.end.messagesBefore() + messages);
-		adjustMemoryUsage(ENTRY_OVERHEAD_BYTES + payload.length);
+		adjustMemoryUsage(ENTRY_OVERHEAD_BYTES + payload.array().length);
 	}
 
 	Entry get(long segment) {
@@ -65,7 +65,7 @@ final class SegmentBuffer {
 
 	void removeBefore(long segment) {
 		for (long first = first().segment(); first < Math.min(segment, this.end.segment()); first++) {
-			adjustMemoryUsage(-ENTRY_OVERHEAD_BYTES - get(first).payload().length);
+			adjustMemoryUsage(-ENTRY_OVERHEAD_BYTES - get(first).content().array().length);
 			this.entries.remove(first);
 		}
 	}
@@ -89,7 +89,12 @@ final class SegmentBuffer {
 		this.memory.adjustUsed(change);
 	}
 
-	record Entry(Position position, byte[] payload, long createdAtNanos) {
+	record Entry(Position position, Payload content, long createdAtNanos) {
+
+		byte[] payload() {
+			return this.content.toByteArray();
+		}
+
 	}
 
 }

@@ -98,7 +98,7 @@ final class SendQueue {
 			out.varint(length);
 			writeFragment(out, Math.min(length, size - out.size()), callbacks);
 		}
-		buffer.add(out.toByteArray(), first.queuedAtNanos(), begun);
+		buffer.add(new Payload(out.toByteArray(), 0), first.queuedAtNanos(), begun);
 	}
 
 	private static int prefixBytes(int length) {

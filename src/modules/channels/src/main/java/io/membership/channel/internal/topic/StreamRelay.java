@@ -78,7 +78,7 @@ final class StreamRelay {
 	}
 
 	/** Retains a delivered segment. If memory is short, it replaces the oldest ones. */
-	void retainSegment(Position position, byte[] payload, long created, int messages) {
+	void retainSegment(Position position, Payload payload, long created, int messages) {
 		if (!position.equals(this.retainedSegments.end())) {
 			stopRelaying();
 			this.retainedSegments.reset(position);

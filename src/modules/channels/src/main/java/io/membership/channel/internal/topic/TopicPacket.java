@@ -38,7 +38,8 @@ sealed interface TopicPacket {
 	Message.Extension encode();
 
 	static TopicPacket decode(Message.Extension message) throws WireException {
-		ByteReader in = new ByteReader(message.body(), 0);
+		byte[] body = message.body();
+		ByteReader in = new ByteReader(body, 0);
 		Route route = new Route(in.varint(), in.varint(), in.varint());
 		StreamId stream = new StreamId(in.varint(), in.text(MAX_TOPIC_NAME_BYTES), in.varint());
 		boolean reply = (in.u8() & 1) != 0;
@@ -48,8 +49,8 @@ sealed interface TopicPacket {
 		}
 		long stamp = readBoundedNumber(in);
 		Range range = new Range(readBoundedNumber(in), readPosition(in), readBoundedNumber(in), readPosition(in));
-		Segment segment = in.isAtEnd() ? null
-				: new Segment(readBoundedNumber(in), readBoundedNumber(in), in.readRemaining());
+		Segment segment = in.isAtEnd() ? null : new Segment(readBoundedNumber(in), readBoundedNumber(in),
+				new Payload(body, body.length - in.remaining()));
 		return new Data(route, stream, reply, stamp, range, segment);
 	}
 
@@ -128,7 +129,12 @@ sealed interface TopicPacket {
 	 * @param ageMillis the time since its oldest message was queued
 	 * @param payload messages and fragments, as {@link SendQueue} writes them
 	 */
-	record Segment(long number, long ageMillis, byte[] payload) {
+	record Segment(long number, long ageMillis, Payload payload) {
+
+		Segment(long number, long ageMillis, byte[] payload) {
+			this(number, ageMillis, new Payload(payload, 0));
+		}
+
 	}
 
 	/**
@@ -153,10 +159,12 @@ sealed interface TopicPacket {
 				.varint(this.range.firstUnacknowledgedSegment())
 				.varint(this.range.end().segment())
 				.varint(this.range.end().messagesBefore());
-			if (this.segment != null) {
-				out.varint(this.segment.number()).varint(this.segment.ageMillis()).raw(this.segment.payload());
+			if (this.segment == null) {
+				return new Message.Extension(Message.Extension.Kind.SEGMENT, out.toByteArray());
 			}
-			return new Message.Extension(Message.Extension.Kind.SEGMENT, out.toByteArray());
+			out.varint(this.segment.number()).varint(this.segment.ageMillis());
+			return new Message.Extension(Message.Extension.Kind.SEGMENT, out.toByteArray(),
+					this.segment.payload().toByteArray());
 		}
 
 	}

@@ -3,6 +3,7 @@ package io.membership.channel.internal.topic;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import io.membership.channel.internal.topic.TopicPacket.StreamId;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.WireException;
+import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -54,8 +56,20 @@ class TopicPacketVectorTests {
 	void aMessageMatchesItsVector(String name, TopicPacket expected) throws WireException {
 		TopicPacket decoded = TopicPacket.decode((Message.Extension) MessageCodec.decode(ChannelVectors.bytes(name), 0,
 				ChannelVectors.bytes(name).length));
-		assertThat(decoded).usingRecursiveComparison().isEqualTo(expected);
+		assertThat(decoded).usingRecursiveComparison()
+			.withEqualsForType((one, other) -> Arrays.equals(one.toByteArray(), other.toByteArray()), Payload.class)
+			.isEqualTo(expected);
 		assertThat(MessageCodec.encode(decoded.encode())).isEqualTo(ChannelVectors.bytes(name));
+	}
+
+	@Test
+	void aSegmentIsCopiedOnceToBeSentAndNotAtAllToBeDecoded() {
+		byte[] payload = new byte[900_000];
+		Data data = new Data(new Route(A, B, C), new StreamId(A, "t".repeat(TopicPacket.MAX_TOPIC_NAME_BYTES), -2),
+				true, 1, new Range(0, Position.START, 0, Position.START), new Segment(0, 0, payload));
+		Message.Extension received = new Message.Extension(Message.Extension.Kind.SEGMENT, data.encode().body());
+		assertThat(Allocations.of(() -> MessageCodec.encode(data.encode()))).isLessThan(payload.length * 11L / 10);
+		assertThat(Allocations.of(() -> TopicPacket.decode(received))).isLessThan(payload.length / 10);
 	}
 
 	@Test
@@ -65,7 +79,7 @@ class TopicPacketVectorTests {
 
 	@Test
 	void aPayloadHasAContinuationWholeMessagesAndAFirstFragment() throws WireException {
-		Reassembler.Content content = Reassembler.parseSegment(PAYLOAD);
+		Reassembler.Content content = Reassembler.parseSegment(new Payload(PAYLOAD, 0));
 		List<ByteBuffer> parts = new ArrayList<>(content.wholeMessages().stream().map(ByteBuffer::wrap).toList());
 		parts.add(0, content.continuation());
 		parts.add(content.firstFragment());
