@@ -81,6 +81,12 @@ class LargeCallTests extends ClusterScenario {
 		assertThat(this.runs).hasSize(1);
 	}
 
+	@Test
+	void aCallWithTheDefaultTimeoutOpensBothLinksBetweenRegions() {
+		this.network.latency(Duration.ofMillis(125), Duration.ofMillis(125));
+		assertAnswered(call(LARGE));
+	}
+
 	/** The link breaks before the request arrives, after that, or during the answer. */
 	@ParameterizedTest
 	@ValueSource(ints = { 10, 100, 150, 240 })

@@ -96,6 +96,11 @@ public final class HoldingTransports implements TransportFactory {
 				}
 
 				@Override
+				public boolean onLinkGreeting(InetSocketAddress from, byte[] packet, byte[] challenge) {
+					return handler.onLinkGreeting(from, packet, challenge);
+				}
+
+				@Override
 				public boolean onLinkPacket(InetSocketAddress from, byte[] packet) {
 					pass(() -> handler.onLinkPacket(from, packet));
 					return true;

@@ -151,6 +151,11 @@ final class LossyTransports implements TransportFactory {
 		}
 
 		@Override
+		public boolean onLinkGreeting(InetSocketAddress from, byte[] packet, byte[] challenge) {
+			return !LossyTransports.this.partitioned && this.handler.onLinkGreeting(from, packet, challenge);
+		}
+
+		@Override
 		public boolean onLinkPacket(InetSocketAddress from, byte[] packet) {
 			return !LossyTransports.this.partitioned && this.handler.onLinkPacket(from, packet);
 		}

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import io.membership.gossip.internal.send.Recipient;
 import io.membership.internal.netty.HostileInput;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.Message;
@@ -140,9 +141,14 @@ final class ConnectionFlood implements AutoCloseable {
 			};
 		}
 
-		/** Returns a recorded packet that opens a link. */
+		/** Returns a recorded packet that has opened a link. */
 		static byte[] greeting() {
-			return encrypted(new Message.User(new byte[1]));
+			return greeting(new byte[16]);
+		}
+
+		/** Returns what a member with the key answers to a challenge. */
+		static byte[] greeting(byte[] challenge) {
+			return encrypted(Recipient.greeting("poor", challenge));
 		}
 
 		private static byte[] encrypted(Message message) {

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
@@ -145,16 +144,47 @@ class FloodTests {
 		List<Socket> sockets = new ArrayList<>();
 		try (SmallProcess poor = new SmallProcess(this.folder, "poor", "", "-Dsetup=" + setup, "-Xmx128m");
 				Cluster caller = start(setup.config("caller"), poor)) {
-			byte[] greeting = ConnectionFlood.Content.greeting();
-			byte[] partial = Arrays.copyOf(HostileInput.link(greeting, new byte[1_000_000]), greeting.length + 20);
+			byte[] greeting = {};
 			for (int i = 0; i < 50; i++) {
-				sockets.add(openLink(poor, partial));
-				assertThat(sockets.get(i).getInputStream().read()).as("the acknowledgment").isOne();
+				Socket link = openLink(poor, HostileInput.link());
+				sockets.add(link);
+				greeting = ConnectionFlood.Content.greeting(link.getInputStream().readNBytes(16));
+				link.getOutputStream().write(HostileInput.link(greeting, new byte[1_000_000]), 1, greeting.length + 20);
+				assertThat(link.getInputStream().read()).as("the acknowledgment").isOne();
 			}
 			assertThat(call(caller, new byte[900_000])).hasSize(1);
-			try (Socket garbage = openLink(poor, HostileInput.link(new byte[100]))) {
-				assertThatExceptionOfType(SocketException.class).isThrownBy(garbage.getInputStream()::read);
+			for (byte[] refused : List.of(new byte[100], greeting)) {
+				try (Socket link = openLink(poor, HostileInput.link(refused))) {
+					assertThatExceptionOfType(SocketException.class).as("a reset after the challenge")
+						.isThrownBy(() -> link.getInputStream().readNBytes(17));
+				}
 			}
+		}
+		finally {
+			for (Socket socket : sockets) {
+				socket.close();
+			}
+		}
+	}
+
+	@Test
+	void unfinishedFramesBehindARecordedGreetingDoNotStopCalls() throws IOException {
+		ProtectedSetup setup = ProtectedSetup.TCP_WITH_KEY;
+		List<Socket> sockets = new ArrayList<>();
+		try (SmallProcess poor = new SmallProcess(this.folder, "poor", "", "-Dsetup=" + setup, "-Xmx128m");
+				Cluster caller = start(setup.config("caller"), poor)) {
+			byte[] recording = HostileInput.link(ConnectionFlood.Content.greeting(), new byte[1_000_000]);
+			for (int i = 0; i < 100; i++) {
+				sockets.add(openLink(poor, new byte[0]));
+				try {
+					// Together, they exceed the budget for links.
+					sockets.get(i).getOutputStream().write(recording, 0, 100_000);
+				}
+				catch (SocketException ex) {
+					// The member has refused it.
+				}
+			}
+			assertThat(call(caller, new byte[900_000])).hasSize(1);
 		}
 		finally {
 			for (Socket socket : sockets) {

@@ -13,9 +13,17 @@ record StreamContext(TransportOptions options, LoopRuntime runtime, ErrorBoundar
 	 */
 	static final int MAX_FOLLOW_UP_TASKS = 8192;
 
+	/** Higher, so that replayed packets do not reset the links of members. */
+	static final int MAX_TASKS_FOR_LINKS = 4 * MAX_FOLLOW_UP_TASKS;
+
 	/** Returns whether packets must be dropped, because of the tasks of earlier ones. */
-	boolean isOverloaded() {
+	boolean mustDropPackets() {
 		return options().tls() == null && runtime().followUpTasks() >= MAX_FOLLOW_UP_TASKS;
+	}
+
+	/** Returns whether even the packets on links must be refused. */
+	boolean isOverloaded() {
+		return mustDropPackets() && runtime().followUpTasks() >= MAX_TASKS_FOR_LINKS;
 	}
 
 	TimerQueue timers() {

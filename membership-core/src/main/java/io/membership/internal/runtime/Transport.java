@@ -108,8 +108,10 @@ public interface Transport {
 	/** A packet that waits for its turn on a link. */
 	interface LinkTransfer extends FailureCallback {
 
-		/** Returns the short packet that opens a link, and shows that it has the key. */
-		byte[] greeting();
+		/**
+		 * Returns the short packet that opens a link by answering the peer's challenge.
+		 */
+		byte[] greeting(byte[] challenge);
 
 		/**
 		 * Called at most once, when its turn has come.

@@ -27,7 +27,17 @@ public interface TransportHandler {
 	}
 
 	/**
-	 * Called when a packet has arrived on a link.
+	 * Called when the first packet has arrived on a link.
+	 * @param challenge the random bytes that this member has sent on the link
+	 * @return whether the packet is authentic and answers them; otherwise the link is
+	 * reset
+	 */
+	default boolean onLinkGreeting(InetSocketAddress from, byte[] packet, byte[] challenge) {
+		return false;
+	}
+
+	/**
+	 * Called when a later packet has arrived on a link.
 	 * @param from the sender's socket address, whose port is not the one it listens on
 	 * @param packet the whole packet, owned by the handler
 	 * @return whether it is authentic and was handled; otherwise the link is reset

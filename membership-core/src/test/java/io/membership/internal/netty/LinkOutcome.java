@@ -24,7 +24,7 @@ public final class LinkOutcome implements LinkTransfer {
 	}
 
 	@Override
-	public byte[] greeting() {
+	public byte[] greeting(byte[] challenge) {
 		return GREETING;
 	}
 

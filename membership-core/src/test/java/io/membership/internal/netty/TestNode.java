@@ -127,6 +127,11 @@ final class TestNode implements TransportHandler, AutoCloseable {
 		return this.acceptsKey;
 	}
 
+	@Override
+	public boolean onLinkGreeting(InetSocketAddress from, byte[] bytes, byte[] challenge) {
+		return onLinkPacket(from, bytes);
+	}
+
 	/** Refuses a packet of one zero, as if it could not be decrypted. */
 	@Override
 	public boolean onLinkPacket(InetSocketAddress from, byte[] bytes) {

@@ -368,6 +368,26 @@ class UnauthenticatedStreamTests extends AllSockets {
 		assertThat(node.packets.size()).isEqualTo(StreamContext.MAX_FOLLOW_UP_TASKS + 1);
 	}
 
+	@Test
+	void aLinkSurvivesTheTasksOfPacketsButNotManyMore() throws IOException {
+		this.transport = new InspectedTransport(this.factory, this.sockets);
+		TestNode node = new TestNode(this.transport, TestTls.options(null, PacketProtocol.UDP)).start();
+		this.transport.send(new byte[0]);
+		Channel link = this.transport.awaitInboundChannel();
+		node.onLoop(() -> {
+			link.pipeline().fireChannelRead(Unpooled.wrappedBuffer(HostileInput.link(LinkOutcome.GREETING)));
+			for (int tasks : List.of(StreamContext.MAX_FOLLOW_UP_TASKS, StreamContext.MAX_TASKS_FOR_LINKS)) {
+				for (int i = 0; i < tasks; i++) {
+					node.transport.runtime().execute(() -> {
+					});
+				}
+				link.pipeline().fireChannelRead(Unpooled.wrappedBuffer(new byte[] { 1, 0, 0, 0, 1 }));
+			}
+		});
+		assertThat(node.linkPackets).as("the greeting and one packet").hasSize(2);
+		assertThat(node.drops).containsExactly(TransportDrop.BYTE_BUDGET);
+	}
+
 	/**
 	 * Feeds one read to a connection, and returns the size of the buffer that remains.
 	 */

@@ -24,6 +24,11 @@ public record Inbound(Refusals refusals, StreamCodec streamCodec, InboundPackets
 	}
 
 	@Override
+	public boolean onLinkGreeting(InetSocketAddress from, byte[] packet, byte[] challenge) {
+		return this.packets.onLinkGreeting(from, packet, challenge);
+	}
+
+	@Override
 	public boolean onLinkPacket(InetSocketAddress from, byte[] packet) {
 		return this.packets.onLinkPacket(from, packet);
 	}

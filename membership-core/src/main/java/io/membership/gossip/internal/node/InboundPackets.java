@@ -1,6 +1,7 @@
 package io.membership.gossip.internal.node;
 
 import java.net.InetSocketAddress;
+import java.util.Arrays;
 import java.util.function.Supplier;
 
 import io.membership.Addresses;
@@ -15,9 +16,11 @@ import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.Reachability;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.wire.Message;
+import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.PacketCodec;
 import io.membership.internal.wire.WireDrop;
 import io.membership.internal.wire.WireException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decodes packets and dispatches each message to its handler. Malformed packets are
@@ -32,12 +35,15 @@ record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, 
 		this.codec.decode(packet, new PacketHandler(from));
 	}
 
+	/** Returns whether the first packet of a link is for this member and this link. */
+	boolean onLinkGreeting(InetSocketAddress from, byte[] packet, byte[] challenge) {
+		byte[] greeting = MessageCodec.encode(Recipient.greeting(this.context.name(), challenge));
+		return new LinkPacketHandler(from, greeting).handle(packet);
+	}
+
 	/** Handles a packet from a link, and returns whether it was accepted. */
 	boolean onLinkPacket(InetSocketAddress from, byte[] packet) {
-		this.context.metrics().addBytes(Direction.IN, packet.length);
-		LinkPacketHandler handler = new LinkPacketHandler(from);
-		this.codec.decode(packet, handler);
-		return !handler.refused;
+		return new LinkPacketHandler(from, null).handle(packet);
 	}
 
 	private void dispatchMessage(InetSocketAddress from, Message message) {
@@ -80,28 +86,44 @@ record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, 
 
 		private final InetSocketAddress from;
 
+		private final byte @Nullable [] expectedGreeting;
+
+		private boolean hasMessage;
+
 		private boolean refused;
 
-		LinkPacketHandler(InetSocketAddress from) {
+		LinkPacketHandler(InetSocketAddress from, byte @Nullable [] expectedGreeting) {
 			this.from = from;
+			this.expectedGreeting = expectedGreeting;
+		}
+
+		boolean handle(byte[] packet) {
+			InboundPackets.this.context.metrics().addBytes(Direction.IN, packet.length);
+			InboundPackets.this.codec.decode(packet, this);
+			return this.hasMessage && !this.refused;
 		}
 
 		@Override
 		public void onMessage(Message message) {
 			InboundPackets.this.context.metrics().countReceivedMessage(message.type());
+			this.hasMessage = true;
 			try {
-				if (message instanceof Message.User user) {
+				if (this.expectedGreeting != null) {
+					if (!(message instanceof Message.Extension)
+							|| !Arrays.equals(MessageCodec.encode(message), this.expectedGreeting)) {
+						onDropped(GossipDrop.WRONG_NODE);
+					}
+				}
+				else if (message instanceof Message.User user) {
 					InboundPackets.this.delegateDispatcher.deliverUserMessage(user.payload());
 				}
-				else if (Recipient.isOtherThan(InboundPackets.this.context.name(), message)) {
-					onDropped(GossipDrop.WRONG_NODE);
-				}
-				else if (!(message instanceof Message.Extension extension)
-						|| extension.kind() == Message.Extension.Kind.WATCH) {
-					onDropped(WireDrop.UNKNOWN_TYPE);
-				}
-				else if (extension.kind() != Message.Extension.Kind.RECIPIENT) {
+				else if (message instanceof Message.Extension extension
+						&& extension.kind() != Message.Extension.Kind.WATCH
+						&& extension.kind() != Message.Extension.Kind.RECIPIENT) {
 					InboundPackets.this.extension.get().receive(extension);
+				}
+				else {
+					onDropped(WireDrop.UNKNOWN_TYPE);
 				}
 			}
 			catch (WireException ex) {

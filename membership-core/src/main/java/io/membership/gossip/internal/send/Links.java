@@ -90,8 +90,8 @@ public final class Links {
 		}
 
 		@Override
-		public byte[] greeting() {
-			return toPacket(Recipient.encode(this.member));
+		public byte[] greeting(byte[] challenge) {
+			return toPacket(MessageCodec.encode(Recipient.greeting(this.member, challenge)));
 		}
 
 		@Override

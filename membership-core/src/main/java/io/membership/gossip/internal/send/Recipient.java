@@ -26,6 +26,15 @@ public final class Recipient {
 	}
 
 	/**
+	 * Returns the message that opens a link to a member. The peer chooses the challenge,
+	 * so it travels in a message that has no effect anywhere else.
+	 */
+	public static Message.Extension greeting(String name, byte[] challenge) {
+		byte[] body = ByteBuffer.allocate(challenge.length + Integer.BYTES).put(challenge).put(checksum(name)).array();
+		return new Message.Extension(Message.Extension.Kind.RECIPIENT, body);
+	}
+
+	/**
 	 * Returns whether a message shows that the rest of its packet is for another node.
 	 */
 	public static boolean isOtherThan(String name, Message message) {

@@ -4,25 +4,31 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.TransportHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A link that a peer has opened. After {@link #MARKER}, each frame is a four-byte
- * little-endian length and a packet. This end answers with single bytes: the number of
- * frames that it has handled since the last one, which is zero while a frame is arriving.
+ * A link that a peer has opened. This end answers {@link #MARKER} with a random
+ * challenge. Each frame is then a four-byte little-endian length and a packet. This end
+ * acknowledges with single bytes: the number of frames that it has handled since the last
+ * one, which is zero while a frame is arriving.
  * <p>
- * The first packet is a short greeting. Until the handler has accepted it, the connection
- * has the permit and the deadline of a stream. Only bytes that have arrived count against
- * a budget, and any packet that the handler refuses ends the link.
+ * The first packet is a short greeting that must answer the challenge, so a recording
+ * opens no link. Until the handler has accepted it, the connection has the permit and the
+ * deadline of a stream. Only bytes that have arrived count against a budget, and any
+ * packet that the handler refuses ends the link.
  */
 final class InboundLink implements Connection.Listener {
 
 	/** The first byte of a link, which no memberlist message has as its type. */
 	static final byte MARKER = (byte) 245;
+
+	static final int CHALLENGE_BYTES = 16;
 
 	static final int MAX_GREETING_BYTES = 512;
 
@@ -33,6 +39,10 @@ final class InboundLink implements Connection.Listener {
 	private static final int PART_OVERHEAD_BYTES = 24;
 
 	private static final int MAX_FRAMES_PER_ACK = 255;
+
+	private static final SecureRandom RANDOM = new SecureRandom();
+
+	private final byte[] challenge = new byte[CHALLENGE_BYTES];
 
 	private final ByteBuffer header = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
 
@@ -69,6 +79,13 @@ final class InboundLink implements Connection.Listener {
 		this.permit = permit;
 		this.deadline = new Deadline(engine.runtime, this::onTimeout);
 		this.deadline.expireAfter(timeoutNanos);
+	}
+
+	void sendChallenge() {
+		RANDOM.nextBytes(this.challenge);
+		this.connection.write(this.challenge, () -> {
+		});
+		this.connection.flush();
 	}
 
 	@Override
@@ -125,7 +142,10 @@ final class InboundLink implements Connection.Listener {
 		data.get(packet.array(), packet.position(), packet.remaining());
 		releaseParts();
 		this.header.clear();
-		if (!this.engine.handler().onLinkPacket(this.from, packet.array())) {
+		TransportHandler handler = this.engine.handler();
+		boolean accepted = this.admitted ? handler.onLinkPacket(this.from, packet.array())
+				: handler.onLinkGreeting(this.from, packet.array(), this.challenge);
+		if (!accepted) {
 			abort();
 			return;
 		}

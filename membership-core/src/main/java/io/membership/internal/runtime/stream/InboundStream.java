@@ -115,6 +115,7 @@ final class InboundStream implements Connection.Listener, TransportHandler.Frame
 		Connection open = Objects.requireNonNull(this.connection);
 		InboundLink link = new InboundLink(this.engine, open, this.remoteAddress, this.permit, left);
 		open.setListener(link);
+		link.sendChallenge();
 		link.onData(rest);
 	}
 

@@ -17,8 +17,8 @@ import io.membership.internal.runtime.Transport.LinkTransfer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A link that this member has opened: writes its greeting, and then packets as fast as
- * the peer reads them. {@link InboundLink} describes the format.
+ * A link that this member has opened: answers the challenge, and then writes packets as
+ * fast as the peer reads them. {@link InboundLink} describes the format.
  * <p>
  * TCP retransmits for many minutes on a connection that a NAT has forgotten, so the link
  * ends when the peer stays silent. Its unacknowledged transfers then fail, and those that
@@ -29,12 +29,14 @@ final class OutboundLink implements Connection.Listener {
 	static final long IDLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	/**
-	 * The silence that ends a link that was idle, plus two round trips. A call with the
+	 * The silence that ends a link that was idle, plus a round trip. A call with the
 	 * default timeout survives it twice: for the request and for the answer.
 	 */
 	private static final long SILENCE_AFTER_IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
 
-	/** The same for a busy link, on which congestion is the more likely cause. */
+	/**
+	 * The same for a busy link, plus two round trips. Congestion is more likely there.
+	 */
 	private static final long SILENCE_WHILE_BUSY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
 	/** Larger packets are not copied. Each write is a separate TLS record. */
@@ -43,6 +45,8 @@ final class OutboundLink implements Connection.Listener {
 	private final Deque<LinkTransfer> waiting = new ArrayDeque<>();
 
 	private final Deque<LinkTransfer> unacknowledged = new ArrayDeque<>();
+
+	private final ByteBuffer challenge = ByteBuffer.allocate(InboundLink.CHALLENGE_BYTES);
 
 	private final StreamEngine engine;
 
@@ -88,20 +92,30 @@ final class OutboundLink implements Connection.Listener {
 
 	@Override
 	public void onConnected() {
-		this.state = State.GREETING;
+		this.state = State.AWAITING_CHALLENGE;
 		this.roundTripNanos = this.engine.runtime.nanoTime() - this.openedAtNanos;
 		Connection open = Objects.requireNonNull(this.connection);
-		this.engine.errors.runCatching(() -> {
-			write(open, new byte[] { InboundLink.MARKER });
-			writeFrame(open, this.waiting.element().greeting());
-		});
-		onWritable();
+		write(open, new byte[] { InboundLink.MARKER });
+		open.flush();
+	}
+
+	private void readChallenge(ByteBuffer data) {
+		while (data.hasRemaining() && this.challenge.hasRemaining()) {
+			this.challenge.put(data.get());
+		}
+		if (!this.challenge.hasRemaining()) {
+			this.state = State.GREETING;
+			Connection open = Objects.requireNonNull(this.connection);
+			this.engine.errors
+				.runCatching(() -> writeFrame(open, this.waiting.element().greeting(this.challenge.array())));
+			onWritable();
+		}
 	}
 
 	/** Writes in a later task, so that the packets of one pass share a flush. */
 	@Override
 	public void onWritable() {
-		if (!this.writeScheduled && this.state != State.CONNECTING) {
+		if (!this.writeScheduled && !this.challenge.hasRemaining()) {
 			this.writeScheduled = true;
 			this.engine.runtime.execute(this::writeWaitingPackets);
 		}
@@ -123,7 +137,7 @@ final class OutboundLink implements Connection.Listener {
 		if (wasIdle && !this.unacknowledged.isEmpty()) {
 			this.oldestSinceNanos = this.engine.runtime.nanoTime();
 			if (this.state == State.ADMITTED) {
-				this.deadline.expireAfter(SILENCE_AFTER_IDLE_NANOS + 2 * this.roundTripNanos);
+				this.deadline.expireAfter(SILENCE_AFTER_IDLE_NANOS + this.roundTripNanos);
 			}
 		}
 	}
@@ -157,7 +171,16 @@ final class OutboundLink implements Connection.Listener {
 	}
 
 	@Override
-	public void onData(ByteBuffer acks) {
+	public void onData(ByteBuffer data) {
+		if (this.state == State.AWAITING_CHALLENGE) {
+			readChallenge(data);
+		}
+		if (data.hasRemaining()) {
+			readAcks(data);
+		}
+	}
+
+	private void readAcks(ByteBuffer acks) {
 		long now = this.engine.runtime.nanoTime();
 		while (acks.hasRemaining()) {
 			int frames = Byte.toUnsignedInt(acks.get());
@@ -228,7 +251,7 @@ final class OutboundLink implements Connection.Listener {
 
 	private enum State {
 
-		CONNECTING, GREETING, ADMITTED, ENDED
+		CONNECTING, AWAITING_CHALLENGE, GREETING, ADMITTED, ENDED
 
 	}
 

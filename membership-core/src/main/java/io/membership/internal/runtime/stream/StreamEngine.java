@@ -40,7 +40,7 @@ public final class StreamEngine {
 
 	final BooleanSupplier overloaded;
 
-	/** Separate, so that only a peer whose greeting has decrypted can use it up. */
+	/** Separate, so that only a peer that has answered a challenge can use it up. */
 	final ByteBudget linkBudget;
 
 	/** The links that have been admitted, the idlest first. */

@@ -34,6 +34,8 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 
 	private static final String GREETING = "f5" + "01000000" + "2a";
 
+	private static final String CHALLENGE = "00".repeat(InboundLink.CHALLENGE_BYTES);
+
 	/** The length of a frame of 900,000 bytes, and its first byte. */
 	private static final String LARGE_FRAME_START = "a0bb0d00" + "2a";
 
@@ -58,14 +60,32 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 	void theGreetingAndThePacketsOfOnePassShareAFlush() {
 		send("a", new byte[] { 1, 2 });
 		send("a", new byte[] { 3 });
-		assertThat(connect(0).flushed).containsExactly(GREETING + "020000000102" + "0100000003");
+		assertThat(connect(0).flushed).containsExactly("f5", "010000002a" + "020000000102" + "0100000003");
+	}
+
+	@Test
+	void nothingIsEncodedBeforeTheWholeChallengeHasArrived() {
+		LinkOutcome outcome = send("a", new byte[1]);
+		this.runtime.run(Duration.ZERO);
+		FakeConnection link = this.dialed.get(0);
+		link.listener.onConnected();
+		send("a", new byte[1]);
+		link.receive(CHALLENGE.substring(2));
+		assertThat(outcome.pulled).isFalse();
+		link.receive("00");
+		assertThat(outcome.pulled).isTrue();
+	}
+
+	@Test
+	void eachLinkGetsADifferentChallenge() {
+		assertThat(accept("f5").flushed.get(0)).hasSameSizeAs(CHALLENGE).isNotEqualTo(accept("f5").flushed.get(0));
 	}
 
 	@Test
 	void oneByteAcknowledgesTheFramesOfAPassOrReportsProgress() {
 		FakeConnection link = accept(GREETING + "010000002a");
 		link.receive(LARGE_FRAME_START);
-		assertThat(link.flushed).containsExactly("02", "00");
+		assertThat(link.flushed).hasSize(3).endsWith("02", "00");
 	}
 
 	@Test
@@ -74,7 +94,7 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 		link.stalled = true;
 		link.receive("010000002a");
 		link.receive("010000002a");
-		assertThat(link.flushed).containsExactly("01", "01");
+		assertThat(link.flushed).hasSize(3).endsWith("01", "01");
 	}
 
 	@Test
@@ -156,7 +176,7 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 	}
 
 	@Test
-	void aReplayedGreetingReservesOnlyWhatArrivesUntilTheStreamTimeout() {
+	void anUnfinishedFrameReservesOnlyWhatArrivesUntilTheStreamTimeout() {
 		for (int i = 0; i < 100; i++) {
 			accept(GREETING + LARGE_FRAME_START);
 		}
@@ -204,7 +224,7 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 	private FakeConnection connect(int index) {
 		this.runtime.run(Duration.ZERO);
 		this.dialed.get(index).listener.onConnected();
-		this.runtime.run(Duration.ZERO);
+		this.dialed.get(index).receive(CHALLENGE);
 		return this.dialed.get(index);
 	}
 
@@ -214,6 +234,11 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 		this.engine.accept(connection, PEER, connection.permit);
 		connection.receive(hex);
 		return connection;
+	}
+
+	@Override
+	public boolean onLinkGreeting(InetSocketAddress from, byte[] packet, byte[] challenge) {
+		return onLinkPacket(from, packet);
 	}
 
 	@Override
@@ -293,7 +318,7 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 			HexFormat.of().formatHex(this.queued, bytes);
 			if (this.stalled) {
 				// The greeting always fits.
-				this.full |= bytes.length > 5 || !this.flushed.isEmpty();
+				this.full |= bytes.length > 5 || this.flushed.size() > 1;
 			}
 			else {
 				written.run();

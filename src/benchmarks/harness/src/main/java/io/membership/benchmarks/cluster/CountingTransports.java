@@ -116,8 +116,8 @@ public final class CountingTransports implements TransportFactory {
 		public void sendOnLink(String member, InetSocketAddress to, LinkTransfer transfer) {
 			this.transport.sendOnLink(member, to, new LinkTransfer() {
 				@Override
-				public byte[] greeting() {
-					return transfer.greeting();
+				public byte[] greeting(byte[] challenge) {
+					return transfer.greeting(challenge);
 				}
 
 				@Override
