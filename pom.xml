@@ -719,8 +719,8 @@
 							<execution>
 								<id>streams</id>
 								<configuration>
-									<targetClasses>*.ByteBudget*,*.FrameBuffer*,*.InboundStream*,*.OutboundStream*,*.Permit*,*.StreamAcceptor*,*.StreamLimits*</targetClasses>
-									<targetTests>*.ExchangeTests*,*.FrameBufferTests*,*.InboundStreamTests*,*.StreamAcceptorTests*,*.StreamBudgetTests*,*.StreamLimitsTests*,*.UnauthenticatedStreamTests*</targetTests>
+									<targetClasses>*.ByteBudget*,*.FrameBuffer*,*.InboundLink*,*.InboundStream*,*.OutboundLink*,*.OutboundStream*,*.Permit*,*.StreamAcceptor*,*.StreamLimits*</targetClasses>
+									<targetTests>*.ExchangeTests*,*.FrameBufferTests*,*.InboundStreamTests*,*.LinkLimitsTests*,*.StreamAcceptorTests*,*.StreamBudgetTests*,*.StreamLimitsTests*,*.UnauthenticatedStreamTests*</targetTests>
 									<mutationThreshold>66</mutationThreshold>
 								</configuration>
 							</execution>

@@ -65,6 +65,9 @@ class CallOverloadTests extends ClusterScenario {
 	@Tag("ci")
 	void callsRecoverFromAStallWhileTheyKeepComing(int requestSize, int answerSize, int handlerMillis) {
 		answerWith(answerSize, handlerMillis);
+		// Opening the links takes round trips that the slow handler does not leave.
+		burst(1, requestSize);
+		run(4);
 		this.load = new SteadyLoad(this.world::now, this.world::advance,
 				(number) -> burst(1, requestSize).get(0).result().thenAccept((result) -> {
 					if (!result.answers().isEmpty()) {
