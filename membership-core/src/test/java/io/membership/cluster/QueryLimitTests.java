@@ -12,6 +12,7 @@ import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
+import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Tag;
@@ -55,6 +56,23 @@ class QueryLimitTests extends ClusterScenario {
 			.filteredOn((result) -> result.join().answers().size() < 4)
 			.size()
 			.isZero();
+	}
+
+	@Test
+	void aBurstDoesNotMakeTheDelayedQueryOfAnotherMemberTooOld() {
+		form(3);
+		this.nodes.forEach(ClusterScenario::answerWithName);
+		QueryRequest request = QueryRequest.of("load", new byte[1]);
+		Duration delay = Duration.ofMillis(95);
+		this.simulation.network().outbound(node(0).address(), LinkConditions.GOOD.withLatency(delay, delay));
+		CompletableFuture<QueryResult> delayed = sendAccepted(node(0), request, 1).get(0);
+		this.world.advance(Duration.ofMillis(1));
+		this.simulation.network().outbound(node(0).address(), null);
+		for (int round = 0; round < 20; round++) {
+			sendAccepted(node(1), request, 100);
+			this.world.advance(Duration.ofMillis(4));
+		}
+		assertThat(finish(delayed).answers()).hasSize(3);
 	}
 
 	@Test

@@ -32,6 +32,13 @@ final class QueryThrottle {
 
 	private static final Duration BACKLOG_POLL_INTERVAL = Duration.ofMillis(2);
 
+	/**
+	 * A query counts toward the limit for at least as long as pacing can hold up a direct
+	 * copy. Otherwise, a fast sender would advance the Lamport clock so far that the
+	 * receivers discard the delayed queries of another sender as too old.
+	 */
+	private static final long MIN_IN_FLIGHT_NANOS = Duration.ofMillis(100).toNanos();
+
 	private final ClusterContext context;
 
 	private final SerfBroadcastQueue queue;
@@ -40,6 +47,8 @@ final class QueryThrottle {
 	private final AtomicInteger acceptedCount = new AtomicInteger();
 
 	private final Deque<WaitingQuery> waiting = new ArrayDeque<>();
+
+	private final Deque<Long> recentSendNanos = new ArrayDeque<>();
 
 	private int inFlightCount;
 
@@ -74,11 +83,16 @@ final class QueryThrottle {
 
 	private void sendWaitingQueries() {
 		long maxBytes = this.context.memory().share(MemoryBudget.Use.BROADCASTS).limit() / BROADCAST_MEMORY_DIVISOR;
+		long now = this.context.now();
+		while (!this.recentSendNanos.isEmpty() && now - this.recentSendNanos.element() >= MIN_IN_FLIGHT_NANOS) {
+			this.recentSendNanos.remove();
+		}
 		while (!this.waiting.isEmpty() && this.inFlightCount < this.waiting.element().maxInFlight()
 				&& this.inFlightBytes < maxBytes) {
 			// A query that gossip has delivered is no longer in flight, but its paced
 			// direct copy may still be queued. Such copies would crowd out later ones.
-			if (this.queue.areDirectCopiesBacklogged()) {
+			if (this.queue.areDirectCopiesBacklogged()
+					|| this.recentSendNanos.size() >= this.waiting.element().maxInFlight()) {
 				schedulePoll();
 				return;
 			}
@@ -86,6 +100,7 @@ final class QueryThrottle {
 			this.inFlightCount++;
 			this.inFlightBytes += query.bytes();
 			if (!query.delivered().isDone()) {
+				this.recentSendNanos.add(now);
 				query.send().run();
 			}
 			// Continue in a separate task, because a broadcast queue can be the caller.
