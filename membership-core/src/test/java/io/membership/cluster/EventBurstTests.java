@@ -3,6 +3,7 @@ package io.membership.cluster;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -13,6 +14,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.wire.SerfMessage;
+import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,6 +137,34 @@ class EventBurstTests extends ClusterScenario {
 		for (SimulatedMember node : this.nodes) {
 			assertThat(node.userEvents()).containsExactly("hello=");
 		}
+	}
+
+	@Test
+	void eventsPublishedWhileAloneWaitForTheStateOfAPeerThatGossipHasRevealed() {
+		form(2);
+		this.simulation.network().conditions(LinkConditions.GOOD.withStreamsBlocked());
+		node(1).crash();
+		SimulatedMember restarted = startAt("n1", node(1).address(), (config) -> config);
+		finish(restarted.cluster().publish("hello", bytes(""), false));
+		node(0).cluster().updateTags(Map.of("version", "2"));
+		awaitAsserted(() -> assertThat(restarted.alive()).contains("n0"), 5);
+		run(25);
+		this.simulation.network().conditions(LinkConditions.GOOD);
+		finish(restarted.join(node(0)));
+		awaitAsserted(() -> assertThat(node(0).userEvents()).containsExactly("hello="), 5);
+	}
+
+	@Test
+	void theFirstPeerGetsOnlyTheEventsOfTheLastTenSeconds() {
+		form(1);
+		for (String name : List.of("oldest", "old", "recent")) {
+			finish(node(0).cluster().publish(name, bytes(""), false));
+			run(6);
+		}
+		SimulatedMember late = start("late", (config) -> config);
+		finish(node(0).join(late));
+		run(5);
+		assertThat(late.userEvents()).containsExactly("recent=");
 	}
 
 	@Test

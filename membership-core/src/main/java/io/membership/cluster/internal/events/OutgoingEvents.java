@@ -108,7 +108,6 @@ public final class OutgoingEvents {
 	 * the old one.
 	 */
 	public void onStateExchanged() {
-		expireRetainedEvents();
 		if (this.droppedWhileAloneCount > 0) {
 			this.context.metrics().add(ClusterMetrics.Counter.EVENTS_NOT_SENT, this.droppedWhileAloneCount);
 			logger.warn(
@@ -233,10 +232,12 @@ public final class OutgoingEvents {
 
 	/**
 	 * Drops the events that have waited too long for a peer. They do not count as lost,
-	 * because this member was the whole cluster and has received them.
+	 * because this member was the whole cluster and has received them. Call this before a
+	 * member is added. The remaining events are then owed to it, even if it became known
+	 * by gossip and the first push/pull is much later.
 	 */
-	private void expireRetainedEvents() {
-		while (!this.retainedWhileAlone.isEmpty()
+	public void expireRetainedEvents() {
+		while (!this.retainedWhileAlone.isEmpty() && !this.members.hasOtherMembers()
 				&& this.events.isHistory(this.retainedWhileAlone.element().publishedAtNanos())) {
 			this.backlog.remove(this.retainedWhileAlone.remove().content().size());
 			this.droppedWhileAloneCount = 0;

@@ -213,6 +213,7 @@ final class ClusterCore implements ProtocolLayer {
 		switch (event.type()) {
 			case JOINED -> {
 				requireParts().pendingQueries.onMemberJoined(member.name());
+				requireParts().outgoingEvents.expireRetainedEvents();
 				requireParts().members.onJoined(member);
 			}
 			case UPDATED -> requireParts().members.onUpdated(member);
