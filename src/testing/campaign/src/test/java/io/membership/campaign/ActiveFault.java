@@ -82,11 +82,6 @@ final class ActiveFault {
 		this.cluster.disturbances.blind(this.victim, this.cluster.now(), this.cluster.now() + this.length.toNanos());
 	}
 
-	/** The victim can neither send nor receive a backlog of remote events. */
-	void blockTcp() {
-		this.cluster.disturbances.blockTcp(this.victim, this.cluster.now() + this.length.toNanos());
-	}
-
 	/** Any member may accuse any other. */
 	void disturbAll() {
 		this.cluster.disturbances.disturbAll(this.cluster.now() + this.length.toNanos());

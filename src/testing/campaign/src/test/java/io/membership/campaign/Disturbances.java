@@ -23,8 +23,6 @@ final class Disturbances {
 
 	private final Map<String, Long> blindUntil = new HashMap<>();
 
-	private final Map<String, Long> tcpBlockedUntil = new HashMap<>();
-
 	private long allUntil = NEVER;
 
 	private long unreachableUntil = NEVER;
@@ -57,15 +55,6 @@ final class Disturbances {
 	 */
 	long blindSince(String name, long now) {
 		return (this.blindUntil.getOrDefault(name, NEVER) >= now - RECOVERY) ? this.began.getOrDefault(name, now) : now;
-	}
-
-	void blockTcp(Node node, long end) {
-		this.tcpBlockedUntil.merge(node.name, end, Math::max);
-	}
-
-	/** Whether a member may have been without TCP, in both directions, since a time. */
-	boolean tcpBlocked(MemberRun run, long time) {
-		return this.tcpBlockedUntil.getOrDefault(run.node.name, NEVER) >= time - RECOVERY;
 	}
 
 	void expelled(String name, long now) {
@@ -108,7 +97,6 @@ final class Disturbances {
 		this.degradedUntil = Math.min(this.degradedUntil, now);
 		this.until.replaceAll((name, end) -> Math.min(end, now));
 		this.blindUntil.replaceAll((name, end) -> Math.min(end, now));
-		this.tcpBlockedUntil.replaceAll((name, end) -> Math.min(end, now));
 		this.allUntil = Math.min(this.allUntil, now);
 		this.unreachableUntil = Math.min(this.unreachableUntil, now);
 	}

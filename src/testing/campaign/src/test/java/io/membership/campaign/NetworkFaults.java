@@ -67,7 +67,6 @@ final class NetworkFaults {
 	}
 
 	static void noTcp(ActiveFault fault) {
-		fault.blockTcp();
 		inbound(fault, LinkConditions.GOOD.withStreamsBlocked());
 	}
 

@@ -49,7 +49,7 @@ final class RemoteEventChecker implements Checker {
 			Account account = new Account(message.sender.node.name, receiver);
 			undelivered.merge(account, 1, Integer::sum);
 			if (isOwed(message, receiver)) {
-				if (!explainsLoss(receiver, message) && !explainsLoss(message.sender, message)) {
+				if (!isCutOff(receiver, message) && !isCutOff(message.sender, message)) {
 					return receiver + " has not received " + message + ", although no fault explains that";
 				}
 				owed.computeIfAbsent(account, (key) -> new ArrayList<>()).add(message);
@@ -71,11 +71,6 @@ final class RemoteEventChecker implements Checker {
 			.stream()
 			.anyMatch((other) -> other.isUp() && message.audience.contains(other) && other.knows(receiver)
 					&& !isCutOff(other, message));
-	}
-
-	/** A backlog needs TCP, so the sender's buffer can overflow while that is blocked. */
-	private boolean explainsLoss(MemberRun run, SentMessage message) {
-		return isCutOff(run, message) || this.cluster.disturbances.tcpBlocked(run, message.at);
 	}
 
 	private boolean isCutOff(MemberRun run, SentMessage message) {

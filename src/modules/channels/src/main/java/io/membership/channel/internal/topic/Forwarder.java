@@ -26,8 +26,7 @@ final class Forwarder {
 			return;
 		}
 		// A segment that has come on a link requests a status, and continues on a link.
-		boolean onLink = packet instanceof Data data && data.segment() != null
-				&& (data.ackRequested() || encoded.body().length > this.peers.network.maxMessageBytes());
+		boolean onLink = packet instanceof Data data && data.segment() != null && data.ackRequested();
 		if (!onLink || !next.hasLinks) {
 			this.peers.network.send(next.address, encoded);
 		}

@@ -240,12 +240,13 @@ final class LocalTopic implements Topic {
 	/**
 	 * Returns the maximum size of the next segments. All receivers get the same segments,
 	 * so they must fit into a datagram while one that is known, or has yet to be found,
-	 * may lack links.
+	 * may lack a working link.
 	 */
 	private int segmentRoom() {
 		boolean links = !this.retaining && !this.peers.all().isEmpty();
 		for (Peer peer : this.peers.all()) {
-			links &= peer.hasLinks || !(peer.status.isPresent() || this.failedAtNanosByPeer.containsKey(peer));
+			links &= (peer.hasLinks && !peer.isLinkStuck(this.peers.now()))
+					|| !(peer.status.isPresent() || this.failedAtNanosByPeer.containsKey(peer));
 		}
 		return Math.max(links ? TopicPacket.MAX_SEGMENT_BYTES : 0, this.peers.datagramRoom(this.name));
 	}

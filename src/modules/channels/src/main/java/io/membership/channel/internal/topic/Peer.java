@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 
 import io.membership.MemberStatus;
 import io.membership.internal.runtime.StableHash;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of another member that supports topics, and the path to it. Confined to the
@@ -18,6 +19,9 @@ final class Peer {
 
 	/** How long to use a forwarder before trying the direct path again. */
 	private static final long FORWARDER_EXPIRY_NANOS = 1000 * NANOS_PER_MILLI;
+
+	/** How long to avoid large segments before trying a stuck link again. */
+	private static final long STUCK_LINK_EXPIRY_NANOS = 60_000 * NANOS_PER_MILLI;
 
 	/** Identifies the run on the wire; never 0. */
 	final long id;
@@ -47,6 +51,9 @@ final class Peer {
 
 	/** How long its latest status took. */
 	long responseTimeNanos = 10 * NANOS_PER_MILLI;
+
+	/** When a link last failed to deliver a segment; {@code null} once one has. */
+	@Nullable Long linkStuckAtNanos;
 
 	private long forwarderId;
 
@@ -86,6 +93,11 @@ final class Peer {
 			return forwarder != 0;
 		}
 		return false;
+	}
+
+	/** Returns whether segments must reach the peer although TCP may be blocked. */
+	boolean isLinkStuck(long now) {
+		return this.linkStuckAtNanos != null && now - this.linkStuckAtNanos < STUCK_LINK_EXPIRY_NANOS;
 	}
 
 	/** Returns the forwarder to use, or 0 for none. */

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * travels in a datagram if it fits, and otherwise on the link. When the receiver makes no
  * progress, a probe asks for its status. Except for a single datagram, what is missing is
  * retransmitted on the link, which leaves loss recovery and congestion control to TCP.
- * After an unanswered probe, the next ones also go through a third member, as SWIM's
- * pings do.
+ * While the link is stuck, it is also retransmitted in datagrams. After an unanswered
+ * probe, the next ones also go through a third member, as SWIM's pings do.
  * <p>
  * Only the first status that echoes a probe causes retransmissions, so a replayed status
  * causes none. Confined to the event loop.
@@ -55,6 +55,13 @@ final class SendWindow {
 	 * alone decided, a pause of the sender would make its receivers look stalled.
 	 */
 	private static final int PROBES_BEFORE_STALL = 4;
+
+	/**
+	 * A link is stuck if a responsive receiver lacks a segment for this long, plus the
+	 * round trips of a new connection. A connection times out only after the receiver
+	 * counts as stalled, and has lost segments.
+	 */
+	private static final long STUCK_LINK_NANOS = Duration.ofSeconds(1).toNanos();
 
 	private static final long MAX_PROBE_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -115,6 +122,9 @@ final class SendWindow {
 
 	private long lastProgressAtNanos;
 
+	/** When the receiver first reported a missing segment since its last progress. */
+	private @Nullable Long missingSinceNanos;
+
 	private long nextProbeAtNanos;
 
 	private boolean stuckWarningLogged;
@@ -149,6 +159,7 @@ final class SendWindow {
 		this.probesWithoutProgress = 0;
 		this.stuckWarningLogged = false;
 		this.linkFailedSinceProgress = false;
+		this.missingSinceNanos = null;
 		this.lastProgressAtNanos = now;
 		this.nextProbeAtNanos = now + this.peer.probeTimeoutNanos();
 	}
@@ -228,6 +239,13 @@ final class SendWindow {
 			this.startPosition = this.stream.buffer.positionOf(this.firstUnacknowledged + 1);
 			return;
 		}
+		if (this.missingSinceNanos == null) {
+			this.missingSinceNanos = now;
+		}
+		else if (this.peer.hasLinks
+				&& now - this.missingSinceNanos >= STUCK_LINK_NANOS + 4 * this.peer.responseTimeNanos) {
+			this.peer.linkStuckAtNanos = now;
+		}
 		long forwarder = this.peer.currentForwarder(now);
 		long via = this.avoidLink ? this.peers.randomForwarder(this.peer) : forwarder;
 		this.avoidLink = false;
@@ -242,8 +260,14 @@ final class SendWindow {
 				this.retriedInDatagram = number;
 				retransmit(number, false, forwarder);
 			}
-			else if ((receivedBits >>> i & 1) == 0 && !inTransit) {
-				retransmit(number, true, via);
+			else if ((receivedBits >>> i & 1) == 0) {
+				if (!inTransit) {
+					retransmit(number, true, via);
+				}
+				// A large segment needs IP fragments, so send one at a time.
+				if (this.peer.isLinkStuck(now) && (i == 0 || fitsDatagram(number))) {
+					retransmit(number, false, forwarder);
+				}
 			}
 		}
 	}
@@ -321,7 +345,9 @@ final class SendWindow {
 			this.peers.network.sendOnLink(next.name, next.address, transfer);
 		}
 		else {
-			this.peers.send(packet(segment(number), ackRequested, via));
+			// A forwarder passes a segment that requests a status to its link.
+			boolean datagramOnly = via != 0 && this.peer.isLinkStuck(this.peers.now());
+			this.peers.send(packet(segment(number), ackRequested && !datagramOnly, via));
 		}
 	}
 
@@ -380,6 +406,9 @@ final class SendWindow {
 
 		@Override
 		public void acknowledged() {
+			if (this.via == 0) {
+				SendWindow.this.peer.linkStuckAtNanos = null;
+			}
 			if (SendWindow.this.transfers.remove(this.number, this) && this.number < SendWindow.this.probedUntil) {
 				// The probe may have overtaken the segment, so its answer proves no loss.
 				SendWindow.this.probedUntil = 0;

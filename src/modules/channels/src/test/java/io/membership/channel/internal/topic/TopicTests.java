@@ -425,10 +425,45 @@ class TopicTests {
 		assertThat(get(0).count(Counter.RETRANSMITS)).isPositive();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "true, false, 0", "true, false, 0.05", "false, true, 0", "true, true, 0" })
+	void aBacklogArrivesWithoutTcpOrWithoutADirectPath(boolean tcpBlocked, boolean cut, double loss) {
+		start(3, 1, 4 << 20);
+		LinkConditions conditions = LinkConditions.GOOD.withLoss(loss);
+		this.cluster.simulation().network().conditions(tcpBlocked ? conditions.withStreamsBlocked() : conditions);
+		if (cut) {
+			this.cluster.simulation().network().cut(get(0).member.address(), get(2).member.address());
+		}
+		get(0).send(800, 1000);
+		awaitFlush(Duration.ofSeconds(20));
+		assertEverythingArrived();
+	}
+
 	@Test
-	void theWarningNamesTcpIfOnlyLinksAreBlocked() {
+	void segmentsFitIntoDatagramsOnlyWhileTcpIsBlocked() {
 		start(2, 1, 0);
 		this.cluster.simulation().network().conditions(LinkConditions.GOOD.withStreamsBlocked());
+		assertThat(segmentsOfALargeMessage()).isOne();
+		assertThat(segmentsOfALargeMessage()).isGreaterThan(40);
+		this.cluster.simulation().network().conditions(LinkConditions.GOOD);
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(segmentsOfALargeMessage()).isOne();
+		assertEverythingArrived();
+	}
+
+	private long segmentsOfALargeMessage() {
+		long before = get(0).count(Counter.SEGMENTS);
+		get(0).send(1, 50_000);
+		awaitFlush(Duration.ofSeconds(3));
+		return get(0).count(Counter.SEGMENTS) - before;
+	}
+
+	@Test
+	void theWarningNamesTcpIfLinksAndIpFragmentsAreBlocked() {
+		start(2, 1, 0);
+		this.cluster.simulation()
+			.network()
+			.conditions(LinkConditions.GOOD.withStreamsBlocked().withMaxDatagramBytes(1472));
 		try (RecordedLog log = new RecordedLog(SendWindow.class.getName())) {
 			get(0).send(1, 3000);
 			this.cluster.advance(Duration.ofMinutes(1));
