@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * With {@code -Dworkload.previous=DIRECTORY}, the first version uses the library's jars
  * from that directory, there is no {@link WebShop}, and the update is then rolled back.
  */
-@Tag("ci")
+@Tag("slow")
 class WorkloadTests {
 
 	private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
