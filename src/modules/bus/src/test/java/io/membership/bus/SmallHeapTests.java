@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -84,36 +85,17 @@ class SmallHeapTests {
 	@ParameterizedTest(name = "{0}, {1}: {2} x {3} bytes")
 	@CsvSource(textBlock = """
 			# way,             security, count, bytes,   larger count, larger bytes, what binds
-			REQUEST,           none,     1,     6400000, 1,            6600000,      limits.memory
 			REQUEST,           key,      1,     6400000, 1,            6600000,      limits.memory
-			REQUEST,           tls,      1,     6400000, 1,            6600000,      limits.memory
-			REQUEST,           none,     16,    400000,  1,            6600000,      limits.memory
-			REQUEST,           key,      16,    400000,  1,            6600000,      limits.memory
-			WAITING_REQUESTS,  none,     8,     1000000, 9,            1000000,      limits.memory
 			RECEIVED_ANSWERS,  key,      1,     6400000, 1,            6600000,      limits.memory
-			RECEIVED_ANSWERS,  none,     6,     1048576, 7,            1048576,      limits.memory
-			SENT_ANSWER,       key,      1,     6400000, 1,            6600000,      limits.memory
 			ANSWER_BY_DEFAULT, none,     1,     1048576, 1,            1048577,      queries.stream-response-size-limit
-			GOSSIPED_QUERIES,  none,     120,   900,     150,          900,          limits.memory
 			WAITING_EVENTS,    none,     16384, 470,     16385,        470,          events.queue-capacity
-			MESSAGE,           none,     1,     6400000, 1,            6600000,      limits.memory
-			MESSAGE,           key,      1,     6400000, 1,            6600000,      limits.memory
 			MESSAGE,           tls,      1,     6400000, 1,            6600000,      limits.memory
 			PACKET,            key,      1,     64000,   1,            65000,        the call fails
 			USER_EVENT,        key,      1,     470,     1,            513,          the call fails
 			REMOTE_EVENT,      key,      1,     1048000, 1,            1049000,      the call fails
-			BROADCASTS,        none,     4096,  8,       4097,         8,            gossip.max-broadcasts
 			BROADCASTS,        key,      4096,  8,       4097,         8,            gossip.max-broadcasts
 			DENSE_STATE,       none,     1,     6400000, 1,            6600000,      limits.memory
-			DENSE_STATE,       key,      1,     6400000, 1,            6600000,      limits.memory
-			DENSE_STATE,       tls,      1,     6400000, 1,            6600000,      limits.memory
-			SPARSE_STATE,      none,     1,     6400000, 1,            6600000,      limits.memory
-			SPARSE_STATE,      key,      1,     6400000, 1,            6600000,      limits.memory
-			OWN_STATE,         key,      1,     6400000, 1,            6600000,      limits.memory
-			DENSE_CHANNEL,     key,      1,     6400000, 1,            6600000,      limits.memory
 			SPARSE_CHANNEL,    none,     1,     6400000, 1,            6600000,      limits.memory
-			SPARSE_CHANNEL,    tls,      1,     6400000, 1,            6600000,      limits.memory
-			CHANNEL_CHANGE,    key,      1,     1048000, 1,            6600000,      limits.memory
 			""")
 	void dataWithinALimitArrivesAndMoreArrivesAfterFollowingTheWarning(Way way, String security, int count, int bytes,
 			int largerCount, int largerBytes, String setting, CapturedOutput output) {
@@ -136,6 +118,36 @@ class SmallHeapTests {
 		this.advice.clear();
 		this.advice.add("membership." + setting + "=" + RAISED.get(setting));
 		assertDelivered(way, largerCount, largerBytes, output);
+	}
+
+	@Tag("slow")
+	@ParameterizedTest(name = "{0}, {1}: {2} x {3} bytes")
+	@CsvSource(textBlock = """
+			# way,             security, count, bytes,   larger count, larger bytes, what binds
+			REQUEST,           none,     1,     6400000, 1,            6600000,      limits.memory
+			REQUEST,           tls,      1,     6400000, 1,            6600000,      limits.memory
+			REQUEST,           none,     16,    400000,  1,            6600000,      limits.memory
+			REQUEST,           key,      16,    400000,  1,            6600000,      limits.memory
+			WAITING_REQUESTS,  none,     8,     1000000, 9,            1000000,      limits.memory
+			RECEIVED_ANSWERS,  none,     6,     1048576, 7,            1048576,      limits.memory
+			SENT_ANSWER,       key,      1,     6400000, 1,            6600000,      limits.memory
+			GOSSIPED_QUERIES,  none,     120,   900,     150,          900,          limits.memory
+			MESSAGE,           none,     1,     6400000, 1,            6600000,      limits.memory
+			MESSAGE,           key,      1,     6400000, 1,            6600000,      limits.memory
+			BROADCASTS,        none,     4096,  8,       4097,         8,            gossip.max-broadcasts
+			DENSE_STATE,       key,      1,     6400000, 1,            6600000,      limits.memory
+			DENSE_STATE,       tls,      1,     6400000, 1,            6600000,      limits.memory
+			SPARSE_STATE,      none,     1,     6400000, 1,            6600000,      limits.memory
+			SPARSE_STATE,      key,      1,     6400000, 1,            6600000,      limits.memory
+			OWN_STATE,         key,      1,     6400000, 1,            6600000,      limits.memory
+			DENSE_CHANNEL,     key,      1,     6400000, 1,            6600000,      limits.memory
+			SPARSE_CHANNEL,    tls,      1,     6400000, 1,            6600000,      limits.memory
+			CHANNEL_CHANGE,    key,      1,     1048000, 1,            6600000,      limits.memory
+			""")
+	void theSameHoldsForOtherWaysAndKindsOfSecurity(Way way, String security, int count, int bytes, int largerCount,
+			int largerBytes, String setting, CapturedOutput output) {
+		dataWithinALimitArrivesAndMoreArrivesAfterFollowingTheWarning(way, security, count, bytes, largerCount,
+				largerBytes, setting, output);
 	}
 
 	private void assertDelivered(Way way, int count, int bytes, CapturedOutput output) {
@@ -272,7 +284,8 @@ class SmallHeapTests {
 		Subscription listener = member.subscribeSlowListener("of the test", (event) -> events.incrementAndGet(),
 				SerfEvent.User.class::isInstance);
 		for (int i = 0; i < count; i++) {
-			result(member.publish("e", data, false), "the event");
+			// Polling for each of so many results would take minutes.
+			member.publish("e", data, false).orTimeout(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
 		}
 		listener.resume();
 	}

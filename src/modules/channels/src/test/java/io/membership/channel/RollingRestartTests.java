@@ -57,21 +57,31 @@ class RollingRestartTests {
 	@ParameterizedTest(name = "{0}: {1} bytes, state {2} ms, merge {3} ms, {4} together")
 	@CsvSource(textBlock = """
 			# store,  bytes,   state ms, merge ms, joiners
-			delegate, 100,     0,        0,        3
-			delegate, 6000000, 0,        0,        3
-			delegate, 100,     1500,     0,        1
-			delegate, 100,     0,        2000,     1
 			delegate, 500000,  1200,     300,      3
-			channel,  100,     0,        0,        3
 			channel,  6000000, 0,        0,        3
-			channel,  100,     1500,     0,        1
-			channel,  100,     0,        2000,     1
 			channel,  500000,  500,      300,      3
 			""")
 	void acknowledgedWritesSurvive(String kind, int bytes, int stateMillis, int mergeMillis, int joiners) {
 		Settings settings = startFirst(kind, bytes, stateMillis, mergeMillis, 60);
 		assertThat(replaceAll("second", joiners, settings)).containsExactly(KEPT);
 		assertThat(replaceAll("third", 1, settings)).containsExactly(KEPT);
+	}
+
+	@Tag("slow")
+	@ParameterizedTest(name = "{0}: {1} bytes, state {2} ms, merge {3} ms, {4} together")
+	@CsvSource(textBlock = """
+			# store,  bytes,   state ms, merge ms, joiners
+			delegate, 100,     0,        0,        3
+			delegate, 6000000, 0,        0,        3
+			delegate, 100,     1500,     0,        1
+			delegate, 100,     0,        2000,     1
+			channel,  100,     0,        0,        3
+			channel,  100,     1500,     0,        1
+			channel,  100,     0,        2000,     1
+			""")
+	void acknowledgedWritesSurviveWithOtherSizesAndDelays(String kind, int bytes, int stateMillis, int mergeMillis,
+			int joiners) {
+		acknowledgedWritesSurvive(kind, bytes, stateMillis, mergeMillis, joiners);
 	}
 
 	/** Each row waits for the minute after which a startup gives up. */

@@ -20,6 +20,7 @@ import io.membership.repository.monitoring.Situation.PanelValue;
 import io.membership.simulation.LinkConditions;
 import io.membership.testing.RequiresProgram;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -75,25 +76,12 @@ class IncidentDrillTests {
 					.shows("Alive", 4)
 					.logs(1, "node-4 (10.0.0.4:7946) " + EXITED)
 					.recoversBy((it) -> it.start(4)),
-				new Situation("a lost host", 5).when((it) -> loseHost(it, 2))
-					.raises("MembershipMemberFailed")
-					.shows("Failed", 1)
-					.shows("Alive", 4)
-					.logs(1, "node-2 (10.0.0.2:7946) " + SILENT)
-					.recoversBy((it) -> it.await(it.member(1).cluster().forceLeave("node-2", true))),
 				new Situation("a crash loop", 5).when((it) -> crashWithBackOff(it, 3))
 					.raises("MembershipFlapping")
 					.raisesTemporarily("MembershipMemberFailed")
 					.showsAtLeast("Member events", "failed", 1)
 					.logs(1, "node-3 (10.0.0.3:7946) " + EXITED)
 					.recoversBy((it) -> it.start(3)),
-				new Situation("a flapping link", 5).when((it) -> flapLink(it, 5, 20, 50))
-					.raises("MembershipFlapping")
-					.mayRaise("MembershipMemberFailed", "MembershipUnhealthy node-5")
-					.showsAtLeast("Member events", "failed", 3)
-					.logs(1, "node-5 (10.0.0.5:7946) " + SILENT)
-					.logs(5, "Refuting a report from")
-					.recoversBy((it) -> replaceInstance(it, 5, 6)),
 				new Situation("a link with outages too short for a failure", 5).when((it) -> flapLink(it, 1, 3, 20))
 					.raises("MembershipUnhealthy node-1")
 					.shows("Failed", 0)
@@ -111,18 +99,6 @@ class IncidentDrillTests {
 					.logs(1, "node-2 (10.0.0.2:7946) " + SILENT)
 					.logs(2, "node-1 (10.0.0.1:7946) " + SILENT)
 					.recoversBy(Deployment::heal),
-				new Situation("an uneven split", 6).given(IncidentDrillTests::useKubernetesDefaults).when((it) -> {
-					it.isolate(2, 5);
-					it.advanceSeconds(480);
-					IntStream.of(3, 4, 6).forEach(it::restart);
-				})
-					.raises("MembershipViewsDiffer")
-					.raisesTemporarily("MembershipMemberFailed")
-					.shows("Views differ by", 4)
-					.shows("Failed", 0)
-					.logs(1, "node-5 (10.0.0.5:7946) " + SILENT)
-					.logs(5, "node-1 (10.0.0.1:7946) " + SILENT)
-					.recoversBy(Deployment::heal),
 				new Situation("a split that heals by itself", 6).when((it) -> {
 					it.isolate(1, 6);
 					it.advanceSeconds(130);
@@ -130,8 +106,6 @@ class IncidentDrillTests {
 				}).raisesTemporarily("MembershipMemberFailed").logs(2, "node-6 (10.0.0.6:7946) " + SILENT),
 				createWrongAddressIncident("a wrong advertised address", 5)
 					.when((it) -> it.start(5, withAdvertisedAddress("172.17.0.2"))),
-				createWrongAddressIncident("a restart with a wrong advertised address", 3)
-					.when((it) -> it.restart(3, withAdvertisedAddress("172.17.0.2"))),
 				new Situation("a firewall that allows only TCP", 3)
 					.when((it) -> it.network().conditions(LinkConditions.GOOD.withPacketsBlocked()))
 					.raises("MembershipUdpBlocked node-1", "MembershipUdpBlocked node-2", "MembershipUdpBlocked node-3")
@@ -170,11 +144,6 @@ class IncidentDrillTests {
 					.shows("Failed", 1)
 					.logs(1, "node-3 (10.0.0.3:7946) " + SILENT)
 					.recoversBy((it) -> killAndStart(it, 3)),
-				new Situation("a stuck listener", 4).when((it) -> blockListener(it, 1))
-					.raises("MembershipListenerBlocked node-1")
-					.showsAtLeast("Listener queue", "node-1", 80)
-					.logs(1, BLOCKED)
-					.recoversBy((it) -> killAndStart(it, 1)),
 				new Situation("a stuck listener with a full queue", 3)
 					.given((it) -> it
 						.configure((config) -> config.withEvents((events) -> events.withQueueCapacity(16))))
@@ -197,6 +166,43 @@ class IncidentDrillTests {
 					.logs(2, EXITED)
 					.logs(2, "This member has lost its quorum")
 					.recoversBy((it) -> IntStream.of(1, 3).forEach(it::start)));
+	}
+
+	/** Other causes of the alerts that {@link #incidents()} raise. */
+	static Stream<Situation> similarIncidents() {
+		return Stream.of(
+				new Situation("a lost host", 5).when((it) -> loseHost(it, 2))
+					.raises("MembershipMemberFailed")
+					.shows("Failed", 1)
+					.shows("Alive", 4)
+					.logs(1, "node-2 (10.0.0.2:7946) " + SILENT)
+					.recoversBy((it) -> it.await(it.member(1).cluster().forceLeave("node-2", true))),
+				new Situation("a flapping link", 5).when((it) -> flapLink(it, 5, 20, 50))
+					.raises("MembershipFlapping")
+					.mayRaise("MembershipMemberFailed", "MembershipUnhealthy node-5")
+					.showsAtLeast("Member events", "failed", 3)
+					.logs(1, "node-5 (10.0.0.5:7946) " + SILENT)
+					.logs(5, "Refuting a report from")
+					.recoversBy((it) -> replaceInstance(it, 5, 6)),
+				new Situation("an uneven split", 6).given(IncidentDrillTests::useKubernetesDefaults).when((it) -> {
+					it.isolate(2, 5);
+					it.advanceSeconds(480);
+					IntStream.of(3, 4, 6).forEach(it::restart);
+				})
+					.raises("MembershipViewsDiffer")
+					.raisesTemporarily("MembershipMemberFailed")
+					.shows("Views differ by", 4)
+					.shows("Failed", 0)
+					.logs(1, "node-5 (10.0.0.5:7946) " + SILENT)
+					.logs(5, "node-1 (10.0.0.1:7946) " + SILENT)
+					.recoversBy(Deployment::heal),
+				createWrongAddressIncident("a restart with a wrong advertised address", 3)
+					.when((it) -> it.restart(3, withAdvertisedAddress("172.17.0.2"))),
+				new Situation("a stuck listener", 4).when((it) -> blockListener(it, 1))
+					.raises("MembershipListenerBlocked node-1")
+					.showsAtLeast("Listener queue", "node-1", 80)
+					.logs(1, BLOCKED)
+					.recoversBy((it) -> killAndStart(it, 1)));
 	}
 
 	private static Situation createWrongAddressIncident(String name, int number) {
@@ -264,6 +270,13 @@ class IncidentDrillTests {
 			}
 		}
 		softly.assertAll();
+	}
+
+	@Tag("slow")
+	@ParameterizedTest(name = "{0}")
+	@MethodSource("similarIncidents")
+	void theSameHoldsForSimilarIncidents(Situation situation, @TempDir Path temp) throws IOException {
+		theAlertsTheDashboardsAndTheLogsShowWhatHappened(situation, temp);
 	}
 
 	private static List<PanelValue> healthyPanels(int size) {
