@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -114,7 +115,7 @@ class FloodTests {
 	}
 
 	@ParameterizedTest
-	@MethodSource("setupsAndContents")
+	@CsvSource({ "UDP_WITH_KEY, GARBAGE", "TCP_WITH_KEY, START_OF_AN_EXCHANGE", "TLS, RECORDING" })
 	void connectionsWithoutAKeyOrACertificateDoNotFillTheHeap(ProtectedSetup setup, ConnectionFlood.Content content)
 			throws IOException {
 		List<byte[]> inputs = content.inputs(setup);
@@ -136,6 +137,14 @@ class FloodTests {
 			}
 			assertThat(poor.log()).doesNotContain("OutOfMemoryError", "\tat io.netty");
 		}
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@MethodSource("setupsAndContents")
+	void theSameHoldsForEveryContentInEverySetup(ProtectedSetup setup, ConnectionFlood.Content content)
+			throws IOException {
+		connectionsWithoutAKeyOrACertificateDoNotFillTheHeap(setup, content);
 	}
 
 	@Test
