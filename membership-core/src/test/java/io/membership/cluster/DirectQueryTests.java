@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.membership.MemberStatus;
 import io.membership.PacketProtocol;
@@ -27,6 +28,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DirectQueryTests extends ClusterScenario {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+	@ParameterizedTest
+	@CsvSource({ "10", "4096" })
+	void aCallThatOverflowsTheQueueOfItsListenerIsRefused(int size) {
+		form(2, (config) -> config.withEvents((events) -> events.withQueueCapacity(16)));
+		node(1).onQuery((query) -> query.respond(new byte[1]));
+		node(1).faults().stickBlocking(Duration.ofSeconds(2));
+		QueryRequest request = QueryRequest.of("call", new byte[size]).toNodes(List.of("n1"));
+		List<PendingQuery> calls = Stream.generate(() -> node(0).cluster().query(request, new Answers()))
+			.limit(21)
+			.toList();
+		List<QueryResult> results = calls.stream().map((call) -> finish(call.result())).toList();
+		assertThat(results).filteredOn((result) -> result.answers().isEmpty())
+			.hasSize(5)
+			.allSatisfy((result) -> assertThat(result.refusals().get("n1")).contains("queue", "is full"));
+	}
 
 	@Test
 	void aDirectQueryEndsAfterOneRoundTripAndInvolvesNoOtherMember() {

@@ -98,15 +98,24 @@ public final class Subscribers<E> {
 		};
 	}
 
+	/** Delivers an event to all listeners that want it. */
+	public void publish(E event) {
+		publish(event, () -> {
+		});
+	}
+
 	/**
 	 * Delivers an event to all listeners that want it.
-	 * @return the number of those listeners
+	 * @param onDropped called for each of them whose mailbox drops it
+	 * @return the number of those that want it
 	 */
-	public int publish(E event) {
+	public int publish(E event, Runnable onDropped) {
 		int count = 0;
 		for (Subscriber<E> subscriber : this.subscribers) {
 			if (subscriber.filter().test(event)) {
-				subscriber.mailbox().put(event);
+				if (!subscriber.mailbox().put(event)) {
+					onDropped.run();
+				}
 				count++;
 			}
 		}

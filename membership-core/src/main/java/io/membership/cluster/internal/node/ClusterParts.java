@@ -112,9 +112,11 @@ final class ClusterParts {
 		this.snapshot = persistent.snapshot();
 		LoopCalls calls = persistent.loopCalls();
 		EventCoalescing coalescing = new EventCoalescing(context.runtime(), config.events().coalescing(), (event) -> {
-			int count = persistent.subscribers().publish(event);
 			if (event instanceof SerfEvent.Query query && query.query() instanceof IncomingQuery incoming) {
-				incoming.adjustPendingListeners(count);
+				incoming.adjustPendingListeners(persistent.subscribers().publish(event, incoming::onDropped));
+			}
+			else {
+				persistent.subscribers().publish(event);
 			}
 		});
 		EventDispatcher eventDispatcher = new EventDispatcher(this.snapshot, persistent.memberSubscribers(),

@@ -50,10 +50,14 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	 */
 	private final AtomicInteger pendingListenerCount = new AtomicInteger();
 
+	/** The reason that the sender gets if no listener is left that may answer. */
+	private volatile String refusalReason;
+
 	IncomingQuery(ClusterContext context, Replies replies, SerfMessage.Query message, long ageNanos) {
 		this.context = context;
 		this.replies = replies;
 		this.message = message;
+		this.refusalReason = message.noBroadcast() ? "it has no handler for this query" : "";
 		this.receivedAtNanos = context.now() - ageNanos;
 		this.timeoutNanos = Math.max(0, Math.min(message.timeoutNanos(), MAX_TIMEOUT.toNanos()));
 	}
@@ -113,8 +117,16 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	/** Adds to the listeners that may answer, and notifies the sender if none is left. */
 	public void adjustPendingListeners(int count) {
 		if (this.pendingListenerCount.addAndGet(count) == 0) {
-			refuse(isDirect() ? "it has no handler for this query" : "");
+			refuse(this.refusalReason);
 		}
+	}
+
+	/**
+	 * Records that a listener will not answer, because its queue has dropped this query.
+	 */
+	public void onDropped() {
+		this.refusalReason = "the queue of its listener is full";
+		ignore();
 	}
 
 	@Override
