@@ -111,6 +111,11 @@ final class CostApplication implements MessageChannel.Receiver, Receiver {
 				&& (this.group == null || this.group.getView().size() == members);
 	}
 
+	String views() {
+		return this.cluster.members().size() + " in the cluster, and in JGroups "
+				+ ((this.group != null) ? this.group.getView() : "none");
+	}
+
 	/** Returns how often this member has suspected another. */
 	long suspicions() {
 		return InternalCluster.of(this.context.getBean(Cluster.class))

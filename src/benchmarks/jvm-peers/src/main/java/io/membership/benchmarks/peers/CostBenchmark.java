@@ -92,11 +92,12 @@ public final class CostBenchmark {
 	private void formCluster(int members) throws Exception {
 		for (int index = 1; index < members; index++) {
 			this.others.add(Applications.fork(index));
+			// one at a time: a JGroups member whose join times out forms its own group
+			awaitUsage();
 		}
-		awaitUsage();
 		for (int attempt = 0; !this.application.knows(members); attempt++) {
 			if (attempt == 600) {
-				throw new IllegalStateException("The members did not find each other");
+				throw new IllegalStateException("The members did not find each other: " + this.application.views());
 			}
 			TimeUnit.MILLISECONDS.sleep(100);
 		}
