@@ -134,6 +134,7 @@ public final class NettyTransportFactory implements TransportFactory, AutoClosea
 	NettyTransport bindTransport(TransportOptions options) throws IOException {
 		if (options.tls() != null) {
 			requireNettyHandlerLibrary("transport.tls", "TLS needs");
+			this.workers.execute(Buffers::createTlsPool);
 		}
 		if (options.packetProtocol() == PacketProtocol.TCP) {
 			requireNettyHandlerLibrary("transport.packets", "packets over TCP need");

@@ -104,6 +104,7 @@ final class StreamTls {
 				monitor.close(stream);
 			}
 			else if (guard.isAuthenticated()) {
+				stream.config().setAllocator(Buffers.tlsAllocator());
 				monitor.scheduleCheck(stream);
 			}
 		});
