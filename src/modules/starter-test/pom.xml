@@ -34,6 +34,11 @@
 			<artifactId>membership-bus</artifactId>
 			<optional>true</optional>
 		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-jobs</artifactId>
+			<optional>true</optional>
+		</dependency>
 		<!-- The simulator, which the production jar does not contain. -->
 		<dependency>
 			<groupId>io.membership</groupId>
@@ -48,11 +53,6 @@
 			<artifactId>jspecify</artifactId>
 		</dependency>
 
-		<dependency>
-			<groupId>io.membership</groupId>
-			<artifactId>membership-jobs</artifactId>
-			<scope>test</scope>
-		</dependency>
 		<dependency>
 			<groupId>io.membership</groupId>
 			<artifactId>membership-test-support</artifactId>

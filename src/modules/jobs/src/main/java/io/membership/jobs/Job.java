@@ -61,7 +61,11 @@ public final class Job {
 		this.candidate = candidate;
 	}
 
-	boolean isCandidate() {
+	/**
+	 * Returns whether this member is a candidate for the job.
+	 * @return the value of {@link #setCandidate}
+	 */
+	public boolean isCandidate() {
 		return this.candidate;
 	}
 
@@ -81,7 +85,11 @@ public final class Job {
 		return Optional.of(new Run(current));
 	}
 
-	boolean isRunning() {
+	/**
+	 * Returns whether this member is running the job.
+	 * @return {@code true} while it has an open {@link Run}
+	 */
+	public boolean isRunning() {
 		return this.openRuns.get() > 0;
 	}
 

@@ -25,11 +25,23 @@ import org.springframework.core.annotation.AliasFor;
 public @interface MembershipTest {
 
 	/**
-	 * Returns the number of members in addition to the application.
+	 * Returns the number of plain members, which do not run the application. The default
+	 * is two, or none if there are {@link #instances}.
 	 * @return the number, called {@code member-1}, {@code member-2} and so on
 	 */
 	@AliasFor(annotation = AutoConfigureMembership.class)
-	int members() default 2;
+	int members() default -1;
+
+	/**
+	 * Returns the number of additional instances of the application. Each has a separate
+	 * context with the test's configuration and properties, separate mocks, free ports,
+	 * and the application's {@code DataSource} beans. Context hierarchies are not
+	 * supported.
+	 * @return the number, called {@code instance-1}, {@code instance-2} and so on
+	 * @see TestMember#getBean
+	 */
+	@AliasFor(annotation = AutoConfigureMembership.class)
+	int instances() default 0;
 
 	/**
 	 * Returns properties of the application as {@code key=value}.

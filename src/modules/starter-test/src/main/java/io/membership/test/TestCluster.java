@@ -29,14 +29,20 @@ import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.lifecycle.LifecyclePhases;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextPausedEvent;
+import org.springframework.context.event.ContextRestartedEvent;
+import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.util.ClassUtils;
 
 /**
  * The cluster of a test with {@link AutoConfigureMembership}: the application's own
- * member, and additional real members on the loopback address. <pre>{@code
+ * member, and additional real members and instances on the loopback address. <pre>{@code
  * cluster.member("member-1").crash();
  * cluster.awaitAgreement();
  * }</pre>
@@ -61,34 +67,81 @@ public final class TestCluster implements SmartLifecycle {
 
 	private final int otherMemberCount;
 
+	private final int instanceCount;
+
+	private final MergedContextConfiguration configuration;
+
+	private final List<ApplicationInstance> instances = new ArrayList<>();
+
 	private final Map<String, TestMember> members = new LinkedHashMap<>();
 
 	private boolean running;
 
-	TestCluster(int members, ObjectProvider<ClusterRuntime> applicationRuntime,
-			PartitionableTransportFactory transportFactory, ClusterEvents events,
-			ConfigurableApplicationContext context) {
+	TestCluster(int members, int instances, MergedContextConfiguration configuration,
+			ObjectProvider<ClusterRuntime> applicationRuntime, PartitionableTransportFactory transportFactory,
+			ClusterEvents events, ConfigurableApplicationContext context) {
 		this.otherMemberCount = members;
 		this.context = context;
 		this.applicationRuntime = applicationRuntime;
 		this.transportFactory = transportFactory;
 		this.events = events;
+		this.instanceCount = instances;
+		this.configuration = configuration;
+		context.addApplicationListener(this::pauseWithApplication);
 	}
 
 	/** Starts the members and joins them to the application's member. */
 	@Override
 	public void start() {
+		// Fails for an unsuitable application, even if there are no plain members.
+		applicationCluster();
 		this.context.getBeanProvider(ContextSubscriber.class)
 			.forEach((publisher) -> publisher.setRecorder(this.events::recordEvent));
-		ClusterConfig config = applicationCluster().config();
 		for (int number = 1; number <= this.otherMemberCount; number++) {
-			TestMember member = new TestMember(createMemberConfig("member-" + number, config), this.transportFactory,
-					this::seedAddresses, this.context.containsBean("membershipRemoteEvents")
-							? this.context.getBean(PayloadConverter.class) : null);
-			member.start();
-			this.members.put(member.name(), member);
+			addMember("member-" + number, null).start();
 		}
 		this.running = true;
+	}
+
+	/**
+	 * Starts the instances at the test's first use of the cluster. The application is
+	 * ready by then, so its runners and database migrations have run first.
+	 */
+	private void startInstancesOnce() {
+		for (int number = this.instances.size() + 1; number <= this.instanceCount; number++) {
+			String name = "instance-" + number;
+			ApplicationInstance instance = new ApplicationInstance(name, this.configuration, this.transportFactory,
+					this.context);
+			this.instances.add(instance);
+			addMember(name, instance).start();
+		}
+	}
+
+	private TestMember addMember(String name, @Nullable ApplicationInstance instance) {
+		TestMember member = new TestMember(createMemberConfig(name, applicationCluster().config()),
+				this.transportFactory, this::seedAddresses, this.context.containsBean("membershipRemoteEvents")
+						? this.context.getBean(PayloadConverter.class) : null,
+				instance);
+		this.members.put(name, member);
+		return member;
+	}
+
+	/** Returns the contexts of the running instances. */
+	List<ConfigurableApplicationContext> instanceContexts() {
+		return this.instances.stream()
+			.filter(ApplicationInstance::isRunning)
+			.map(ApplicationInstance::context)
+			.toList();
+	}
+
+	/** Keeps the jobs of a cached context's instances from running during other tests. */
+	private void pauseWithApplication(ApplicationEvent event) {
+		if (event instanceof ContextPausedEvent && this.context.equals(event.getSource())) {
+			instanceContexts().forEach(ConfigurableApplicationContext::pause);
+		}
+		else if (event instanceof ContextRestartedEvent && this.context.equals(event.getSource())) {
+			instanceContexts().forEach(ConfigurableApplicationContext::restart);
+		}
 	}
 
 	/** Copies the application's settings, except those that identify its member. */
@@ -113,17 +166,26 @@ public final class TestCluster implements SmartLifecycle {
 			.toList();
 	}
 
-	/** Heals any partition, restarts stopped members, and clears tags and events. */
+	/**
+	 * Heals any partition, restarts stopped members, waits for the owners of jobs, and
+	 * resets tags and events.
+	 */
 	void reset() {
+		startInstancesOnce();
 		heal();
 		this.members.values().stream().filter((member) -> !member.isRunning()).forEach(TestMember::restart);
 		awaitAgreement();
 		// Clear the tags only after the previous test's updates have arrived. Otherwise,
 		// the old empty tags would pass for agreement, and an update that is still in
 		// transit could reach the next test.
-		runningMembers().filter((member) -> !member.cluster().tags().isEmpty())
-			.forEach((member) -> member.setTags(Map.of()));
+		runningMembers().forEach(TestMember::resetTags);
 		awaitAgreement();
+		if (this.instanceCount > 0 && ClassUtils.isPresent("io.membership.jobs.Job", getClass().getClassLoader())) {
+			List<ConfigurableApplicationContext> applications = new ArrayList<>(instanceContexts());
+			applications.add(this.context);
+			poll(DEFAULT_AGREEMENT_TIMEOUT).alias("an owner for each job")
+				.untilAsserted(() -> JobReadiness.require(applications, this.members.size() + 1));
+		}
 		this.events.clear();
 	}
 
@@ -132,6 +194,9 @@ public final class TestCluster implements SmartLifecycle {
 	public void stop() {
 		this.running = false;
 		runningMembers().toList().forEach(TestMember::crash);
+		this.instances.forEach(ApplicationInstance::deleteFiles);
+		this.instances.clear();
+		this.members.clear();
 	}
 
 	@Override
@@ -156,16 +221,18 @@ public final class TestCluster implements SmartLifecycle {
 	 * @return all members, including those that are not running
 	 */
 	public List<TestMember> otherMembers() {
+		startInstancesOnce();
 		return List.copyOf(this.members.values());
 	}
 
 	/**
 	 * Returns a member by its name.
-	 * @param name for example {@code member-1}
+	 * @param name for example {@code member-1} or {@code instance-1}
 	 * @return the member
 	 * @throws IllegalArgumentException if there is none of that name
 	 */
 	public TestMember member(String name) {
+		startInstancesOnce();
 		return Optional.ofNullable(this.members.get(name))
 			.orElseThrow(() -> new IllegalArgumentException(
 					"There is no member '" + name + "', but there are " + this.members.keySet()));
@@ -205,6 +272,7 @@ public final class TestCluster implements SmartLifecycle {
 	 * its message lists the disagreements
 	 */
 	public void awaitAgreement(Duration limit) {
+		startInstancesOnce();
 		poll(limit).alias("agreement of the application and all running members").untilAsserted(this::requireAgreement);
 	}
 

@@ -25,8 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * A real member in the JVM of a test. It keeps its name and its port across restarts. Its
- * methods block until the operation is complete.
+ * A real member in the JVM of a test: a plain member, or an
+ * {@linkplain AutoConfigureMembership#instances() instance of the application}. It keeps
+ * its name and its port across restarts. Its methods block until the operation is
+ * complete.
  *
  * @since 0.1.0
  */
@@ -43,7 +45,13 @@ public final class TestMember {
 	/** Converts remote events; {@code null} if they are not enabled. */
 	private final @Nullable PayloadConverter remoteEventConverter;
 
+	/** {@code null} for a plain member. */
+	private final @Nullable ApplicationInstance instance;
+
 	private @Nullable Cluster cluster;
+
+	/** The tags that an instance had before a test replaced them. */
+	private @Nullable Map<String, String> originalTags;
 
 	/**
 	 * Declared as a {@code Consumer}, so that this class loads without the optional bus
@@ -54,14 +62,18 @@ public final class TestMember {
 	private int port;
 
 	TestMember(ClusterConfig config, TransportFactory transportFactory, Supplier<List<String>> seedAddresses,
-			@Nullable PayloadConverter remoteEventConverter) {
+			@Nullable PayloadConverter remoteEventConverter, @Nullable ApplicationInstance instance) {
+		this.instance = instance;
 		this.remoteEventConverter = remoteEventConverter;
 		this.config = config;
 		this.transportFactory = transportFactory;
 		this.seedAddresses = seedAddresses;
 	}
 
-	/** Starts the member again after it was stopped or has crashed, and joins it. */
+	/**
+	 * Starts the member again after it was stopped or has crashed, and joins it. An
+	 * instance gets a new application context.
+	 */
 	public void restart() {
 		Assert.state(!isRunning(), () -> name() + " is already running");
 		start();
@@ -69,6 +81,12 @@ public final class TestMember {
 
 	void start() {
 		List<String> others = this.seedAddresses.get();
+		if (this.instance != null) {
+			this.originalTags = null;
+			this.cluster = this.instance.start(this.port, others);
+			this.port = address().getPort();
+			return;
+		}
 		Cluster created = InternalCluster.create(
 				this.config
 					.withMemberlist((gossip) -> gossip.withNetwork((network) -> network.withBindPort(this.port))),
@@ -89,8 +107,12 @@ public final class TestMember {
 		await(cluster().join(this.seedAddresses.get(), false));
 	}
 
-	/** Leaves the cluster and shuts down gracefully. */
+	/** Leaves the cluster and shuts down gracefully. An instance closes its context. */
 	public void stop() {
+		if (this.instance != null) {
+			this.instance.context().close();
+			return;
+		}
 		await(cluster().leave());
 		crash();
 	}
@@ -98,10 +120,14 @@ public final class TestMember {
 	/**
 	 * Stops the member without notifying the others. They usually detect that as a
 	 * confirmed failure, without a suspicion; use {@link TestCluster#partition} for a
-	 * member that falls silent.
+	 * member that falls silent. An instance then closes its context without waiting for
+	 * requests or tasks. Its destroy methods run, but cannot reach the cluster.
 	 */
 	public void crash() {
 		await(cluster().shutdown());
+		if (this.instance != null) {
+			this.instance.abort();
+		}
 		this.cluster = null;
 		this.remoteEventSender = null;
 	}
@@ -111,7 +137,34 @@ public final class TestMember {
 	 * @param tags all tags
 	 */
 	public void setTags(Map<String, String> tags) {
+		if (this.originalTags == null) {
+			this.originalTags = cluster().tags();
+		}
 		await(cluster().replaceTags(tags));
+	}
+
+	/** Leaves the tags that an instance has set itself, such as the scope of its jobs. */
+	void resetTags() {
+		Map<String, String> tags = (this.instance != null) ? this.originalTags : Map.of();
+		if (tags != null && !tags.equals(cluster().tags())) {
+			setTags(tags);
+		}
+		this.originalTags = null;
+	}
+
+	/**
+	 * Returns a bean of this instance of the application. A restart creates new beans.
+	 * @param <T> type of the bean
+	 * @param type the type that exactly one bean has, or a primary one
+	 * @return the bean
+	 * @throws IllegalStateException if this is a plain member, or is not running
+	 */
+	public <T> T getBean(Class<T> type) {
+		if (this.instance == null) {
+			throw new IllegalStateException(name() + " is a plain member, which has no beans. "
+					+ "Set instances in @MembershipTest, and use instance-1");
+		}
+		return this.instance.context().getBean(type);
 	}
 
 	/**
@@ -124,7 +177,8 @@ public final class TestMember {
 	}
 
 	/**
-	 * Sends a remote event, which the application's listeners receive asynchronously.
+	 * Sends a remote event, which the application's listeners receive asynchronously. An
+	 * instance publishes it in its context, so its own listeners receive it too.
 	 * @param event an instance of a type that is annotated with {@code @RemoteEvent}
 	 * @throws IllegalStateException if the application has not enabled remote events
 	 */
@@ -132,6 +186,10 @@ public final class TestMember {
 		if (this.remoteEventConverter == null) {
 			throw new IllegalStateException(
 					"Remote events require membership-bus, and membership.remote-events.enabled must not be false");
+		}
+		if (this.instance != null) {
+			this.instance.context().publishEvent(event);
+			return;
 		}
 		if (this.remoteEventSender == null) {
 			this.remoteEventSender = new RemoteEventSender(cluster(), this.remoteEventConverter)::send;
@@ -152,7 +210,7 @@ public final class TestMember {
 	 * @return {@code false} after it was stopped or has crashed
 	 */
 	public boolean isRunning() {
-		return this.cluster != null;
+		return this.cluster != null && (this.instance == null || this.instance.isRunning());
 	}
 
 	/**
@@ -162,7 +220,7 @@ public final class TestMember {
 	 * @throws IllegalStateException if the member is not running
 	 */
 	public Cluster cluster() {
-		if (this.cluster == null) {
+		if (this.cluster == null || !isRunning()) {
 			throw new IllegalStateException(name() + " is not running");
 		}
 		return this.cluster;

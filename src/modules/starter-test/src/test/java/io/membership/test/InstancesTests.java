@@ -1,0 +1,217 @@
+package io.membership.test;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import io.membership.cluster.Cluster;
+import io.membership.jobs.OnOwner;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.context.bean.override.mockito.MockitoBean;
+
+import static io.membership.testing.Eventually.awaitLatch;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.mockito.BDDMockito.given;
+
+@MembershipTest(instances = 2, members = 1, properties = { "spring.application.name=orders", "orders.inlined=a" })
+@ActiveProfiles("blue")
+@Import(InstancesTests.Jobs.class)
+class InstancesTests {
+
+	@Autowired
+	private TestCluster cluster;
+
+	@Autowired
+	private ClusterEvents events;
+
+	@Autowired
+	private ConfigurableApplicationContext application;
+
+	@MockitoBean
+	private Mailer mailer;
+
+	@DynamicPropertySource
+	static void properties(DynamicPropertyRegistry registry) {
+		registry.add("orders.dynamic", () -> "b");
+		registry.add("membership.node-name", () -> "fixed");
+	}
+
+	@Test
+	void instancesRunBesidePlainMembersWithTheConfigurationOfTheTest() {
+		assertThat(this.application.getBean(Cluster.class).members()).extracting("name")
+			.containsExactlyInAnyOrder("fixed", "member-1", "instance-1", "instance-2");
+		Environment environment = instance(2).getBean(Environment.class);
+		assertThat(environment.getActiveProfiles()).containsExactly("blue");
+		assertThat(environment.resolvePlaceholders("${orders.inlined} ${orders.dynamic} ${membership.seeds.dns}"))
+			.isEqualTo("a b ");
+		assertThat(instance(2).getBean(Reports.class)).isNotSameAs(this.application.getBean(Reports.class));
+	}
+
+	@RepeatedTest(2)
+	void eachInstanceHasASeparateMockThatIsResetBetweenTests() {
+		Mailer mock = instance(1).getBean(Mailer.class);
+		assertThat(mock.sender()).isNull();
+		given(mock.sender()).willReturn("one");
+		assertThat(mock.sender()).isEqualTo("one");
+		assertThat(this.mailer.sender()).isNull();
+		assertThat(instance(2).getBean(Mailer.class).sender()).isNull();
+	}
+
+	@RepeatedTest(2)
+	void eachTestStartsWithAllInstancesRunningAndAnOwnerForEachJob() {
+		assertThatOneInstanceRunsTheJob();
+		instance(2).crash();
+	}
+
+	@RepeatedTest(2)
+	void eachTestStartsWithTheTagsOfTheApplication() {
+		assertThat(instance(1).cluster().tags()).isNotEmpty().isEqualTo(this.application.getBean(Cluster.class).tags());
+		instance(1).setTags(Map.of("zone", "a"));
+	}
+
+	@Test
+	void aCrashSendsNothingAndInterruptsTasksAndARestartGivesANewContext() {
+		Reports before = instance(1).getBean(Reports.class);
+		CountDownLatch started = new CountDownLatch(1);
+		CountDownLatch interrupted = new CountDownLatch(1);
+		instance(1).getBean(ThreadPoolTaskScheduler.class).execute(() -> {
+			started.countDown();
+			try {
+				new CountDownLatch(1).await();
+			}
+			catch (InterruptedException ex) {
+				interrupted.countDown();
+			}
+		});
+		awaitLatch(started, "the task");
+		instance(1).crash();
+		awaitLatch(interrupted, "the interrupt");
+		assertThat(this.events).containsFailed("instance-1")
+			.doesNotContain("instance-1 updated")
+			.doesNotContain("instance-1 left");
+		assertThatIllegalStateException().isThrownBy(() -> instance(1).getBean(Reports.class))
+			.withMessage("instance-1 is not running");
+		instance(1).restart();
+		assertThat(this.events).containsInOrder("instance-1 failed", "instance-1 joined");
+		assertThat(instance(1).getBean(Reports.class)).isNotSameAs(before);
+	}
+
+	@Test
+	void aStopIsAGracefulShutdown() {
+		ThreadPoolTaskScheduler scheduler = instance(2).getBean(ThreadPoolTaskScheduler.class);
+		instance(2).stop();
+		assertThat(instance(2).isRunning()).isFalse();
+		assertThat(scheduler.getScheduledExecutor().isShutdown()).isTrue();
+		assertThat(this.events).containsLeft("instance-2").doesNotContain("instance-2 failed");
+	}
+
+	@Test
+	@Tag("ci")
+	void aPartitionSeparatesInstancesUntilItHeals() {
+		this.cluster.partition("instance-1", "instance-2");
+		this.cluster.awaitAgreement();
+		assertThat(instance(1).getBean(Cluster.class).members()).extracting("name")
+			.containsExactlyInAnyOrder("instance-1", "instance-2");
+		this.cluster.heal();
+		assertThat(this.events).containsInOrder("instance-1 failed", "instance-1 joined");
+		this.cluster.reset();
+		assertThatOneInstanceRunsTheJob();
+	}
+
+	@Test
+	void instancesPauseWithACachedContext() {
+		ThreadPoolTaskScheduler scheduler = instance(1).getBean(ThreadPoolTaskScheduler.class);
+		this.application.pause();
+		assertThat(scheduler.isRunning()).isFalse();
+		this.application.restart();
+		assertThat(scheduler.isRunning()).isTrue();
+		this.cluster.reset();
+		assertThatOneInstanceRunsTheJob();
+	}
+
+	@Test
+	void aPlainMemberHasNoBeans() {
+		assertThatIllegalStateException().isThrownBy(() -> this.cluster.member("member-1").getBean(Reports.class))
+			.withMessageContaining("member-1 is a plain member");
+	}
+
+	private void assertThatOneInstanceRunsTheJob() {
+		List<Reports> all = List.of(this.application.getBean(Reports.class), instance(1).getBean(Reports.class),
+				instance(2).getBean(Reports.class));
+		all.forEach(Reports::send);
+		assertThat(all.stream().map(Reports::takeCount)).containsExactlyInAnyOrder(1, 0, 0);
+	}
+
+	private TestMember instance(int number) {
+		return this.cluster.member("instance-" + number);
+	}
+
+	@Nested
+	class InANestedClass {
+
+		@Test
+		void theInstancesAreThoseOfTheEnclosingClass(@Autowired TestCluster nested) {
+			assertThat(nested.member("instance-1")).isSameAs(instance(1));
+			assertThatOneInstanceRunsTheJob();
+		}
+
+	}
+
+	interface Mailer {
+
+		String sender();
+
+	}
+
+	static class Reports {
+
+		private final AtomicInteger sent = new AtomicInteger();
+
+		@OnOwner("mail")
+		@Scheduled(initialDelayString = "365d", fixedRateString = "365d")
+		void send() {
+			this.sent.incrementAndGet();
+		}
+
+		/** Never has an owner, which must not delay the tests. */
+		@OnOwner("disabled")
+		@Scheduled(cron = "-")
+		void archive() {
+		}
+
+		int takeCount() {
+			return this.sent.getAndSet(0);
+		}
+
+	}
+
+	@EnableScheduling
+	@TestConfiguration(proxyBeanMethods = false)
+	static class Jobs {
+
+		@Bean
+		Reports reports() {
+			return new Reports();
+		}
+
+	}
+
+}
