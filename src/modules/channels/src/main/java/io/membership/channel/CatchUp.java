@@ -105,7 +105,8 @@ final class CatchUp {
 	 */
 	private final RateLimit stalledTransferLimit = new RateLimit(Duration.ofSeconds(30));
 
-	private State state = State.ARRIVING;
+	/** Volatile for {@link #hasState()}, which other threads call. */
+	private volatile State state = State.ARRIVING;
 
 	private Unreported unreported = Unreported.NOTHING;
 
@@ -142,7 +143,8 @@ final class CatchUp {
 
 	/** Returns whether this member may take part in exchanges. */
 	boolean hasState() {
-		return this.state == State.CURRENT || this.state == State.PAGING || this.state == State.REFRESHING;
+		State current = this.state;
+		return current == State.CURRENT || current == State.PAGING || current == State.REFRESHING;
 	}
 
 	/** Returns whether this member has the state, and is not fetching any of it. */

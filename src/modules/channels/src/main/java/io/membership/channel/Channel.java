@@ -197,6 +197,16 @@ final class Channel implements Topic.Listener {
 		}).thenCompose((resync) -> resync);
 	}
 
+	/** Any thread. */
+	boolean isCaughtUp() {
+		return this.exchange.catchUp().hasState();
+	}
+
+	/** Any thread. */
+	@Nullable Integer snapshotBytes() {
+		return this.stateCalls.snapshotBytes();
+	}
+
 	void reportUnconfirmedChanges() {
 		if (this.handingOver || this.exchange.handover().hasDeferredChanges()) {
 			logger.warn("Channel {} ends before another member has confirmed its state, so changes may be lost. {} {}",

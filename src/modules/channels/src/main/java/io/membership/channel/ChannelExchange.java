@@ -528,7 +528,7 @@ final class ChannelExchange {
 	private void computeDigest(BiConsumer<byte[], byte[]> then) {
 		this.stateCalls.call(0, (replica) -> {
 			byte[] digest = replica.digest();
-			byte[] hash = StateCalls.hashState(replica, digest);
+			byte[] hash = this.stateCalls.hashState(replica, digest);
 			this.channel.runOnEventLoop(() -> then.accept(digest, hash));
 		}, this::exchangeSoon);
 	}

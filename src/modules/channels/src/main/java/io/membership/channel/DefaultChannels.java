@@ -2,11 +2,13 @@ package io.membership.channel;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.ConfigException;
+import io.membership.channel.internal.ChannelStatus;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.Topics;
@@ -81,6 +83,22 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 	public CompletableFuture<?> whenFetched() {
 		OpenChannels current = this.openChannels;
 		return (current != null) ? current.whenFetched() : CompletableFuture.failedFuture(notRunningException());
+	}
+
+	@Override
+	public boolean isCaughtUp(StateChannel channel) {
+		Channel current = ((DefaultStateChannel) channel).current();
+		return current != null && current.isCaughtUp();
+	}
+
+	@Override
+	public synchronized List<ChannelStatus> statuses() {
+		return this.channelsByName.values().stream().map((channel) -> {
+			Channel current = channel.current();
+			return new ChannelStatus(channel.name(), isCaughtUp(channel),
+					(current != null) ? current.snapshotBytes() : null, channel.metrics().bytesSent(),
+					channel.metrics().bytesReceived());
+		}).toList();
 	}
 
 	@Override

@@ -76,6 +76,8 @@ final class StateCalls {
 
 	private volatile boolean hasDigest;
 
+	private volatile @Nullable Integer snapshotBytes;
+
 	private volatile int largestDifferenceBytes;
 
 	StateCalls(NodeRuntime runtime, Executor eventLoop, StateChannelConfig config, ReplicatedState state,
@@ -202,8 +204,15 @@ final class StateCalls {
 	}
 
 	/** Hashes a digest; a state without one is compared as a whole. */
-	static byte[] hashState(ReplicatedState replica, byte[] digest) {
-		return Arrays.copyOf(Sha256.of((digest.length > 0) ? digest : replica.snapshot()), ChannelMessage.HASH_BYTES);
+	byte[] hashState(ReplicatedState replica, byte[] digest) {
+		byte[] compared = (digest.length > 0) ? digest : replica.snapshot();
+		this.snapshotBytes = (digest.length > 0) ? null : compared.length;
+		return Arrays.copyOf(Sha256.of(compared), ChannelMessage.HASH_BYTES);
+	}
+
+	/** Returns the size of a state without a digest when it was last compared. */
+	@Nullable Integer snapshotBytes() {
+		return this.snapshotBytes;
 	}
 
 	void onMemberChanged(ClusterMember member, boolean known) {

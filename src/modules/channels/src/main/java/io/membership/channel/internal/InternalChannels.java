@@ -1,9 +1,11 @@
 package io.membership.channel.internal;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.channel.Channels;
+import io.membership.channel.StateChannel;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.Topics;
 
@@ -35,6 +37,12 @@ public interface InternalChannels extends Channels {
 	 * fetched, and otherwise if the member is not running
 	 */
 	CompletableFuture<?> whenFetched();
+
+	/** Returns whether a channel has its state in the current run. Takes no lock. */
+	boolean isCaughtUp(StateChannel channel);
+
+	/** Returns the status of each open channel. */
+	List<ChannelStatus> statuses();
 
 	/** Returns whether a channel is open that is not part of the protocol. */
 	boolean hasChannelOffEventLoop();

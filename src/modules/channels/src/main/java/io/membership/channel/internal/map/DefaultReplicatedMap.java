@@ -1,0 +1,139 @@
+package io.membership.channel.internal.map;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
+
+import io.membership.channel.ReplicatedMap;
+import io.membership.channel.StateChannel;
+import io.membership.internal.wire.Sha256;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
+
+/**
+ * The typed view of a {@link MapTable}: checks and encodes writes, and broadcasts them.
+ *
+ * @param <V> the type of the values
+ */
+final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
+
+	private static final Duration MAX_TIME_TO_LIVE = Duration.ofMillis(MapEntry.MAX_DURATION_MILLIS);
+
+	private final Map<String, V> view;
+
+	private final String name;
+
+	private final ValueCodec codec;
+
+	private final MapTable table;
+
+	private final StateChannel channel;
+
+	private final MapOutbox outbox;
+
+	private final MapClock clock;
+
+	private final IntSupplier writer;
+
+	DefaultReplicatedMap(String name, ValueCodec codec, MapTable table, StateChannel channel, MapOutbox outbox,
+			MapClock clock, IntSupplier writer) {
+		this.name = name;
+		this.codec = codec;
+		this.table = table;
+		this.channel = channel;
+		this.outbox = outbox;
+		this.clock = clock;
+		this.writer = writer;
+		this.view = Collections.unmodifiableMap(new MapView<>(table));
+	}
+
+	@Override
+	public @Nullable V get(String key) {
+		requireKey(key);
+		return this.view.get(key);
+	}
+
+	@Override
+	public void put(String key, V value) {
+		this.outbox.add(this.table.put(createEntry(key, value, MapEntry.NEVER, false)));
+	}
+
+	@Override
+	public void put(String key, V value, Duration timeToLive) {
+		Assert.isTrue(timeToLive != null && timeToLive.compareTo(Duration.ZERO) > 0,
+				() -> "The time to live in map '" + this.name + "' must be positive, but is " + timeToLive);
+		long deadline = (timeToLive.compareTo(MAX_TIME_TO_LIVE) < 0)
+				? this.clock.millis() + Math.max(1, timeToLive.toMillis()) : MapEntry.NEVER;
+		this.outbox.add(this.table.put(createEntry(key, value, deadline, false)));
+	}
+
+	@Override
+	public void remove(String key) {
+		requireKey(key);
+		byte[] keyBytes = MapEntry.utf8(key);
+		// No member can hold a key that put refuses.
+		if (keyBytes.length <= MapEntry.MAX_BYTES && isWellFormed(key, keyBytes)) {
+			MapEntry tombstone = this.table.remove(key, this.writer.getAsInt());
+			if (tombstone != null) {
+				this.outbox.add(tombstone);
+			}
+		}
+	}
+
+	@Override
+	public Map<String, V> asMap() {
+		return this.view;
+	}
+
+	@Override
+	public CompletableFuture<@Nullable Void> flush() {
+		this.outbox.send();
+		return this.channel.flush();
+	}
+
+	/** Adds the entries of a loader, and announces that the map needs no other. */
+	void load(Map<String, V> initial) {
+		initial.forEach((key, value) -> {
+			MapEntry entry = createEntry(key, value, MapEntry.NEVER, true);
+			if (this.table.load(entry)) {
+				this.outbox.add(entry);
+			}
+		});
+		this.outbox.send();
+		this.table.markLoaded();
+		this.channel.broadcast(this.table.header().toByteArray());
+	}
+
+	private MapEntry createEntry(String key, V value, long deadline, boolean loaded) {
+		requireKey(key);
+		Assert.notNull(value, () -> "A value of map '" + this.name + "' must not be null. Remove the key instead");
+		byte[] keyBytes = MapEntry.utf8(key);
+		Assert.isTrue(isWellFormed(key, keyBytes),
+				() -> "A key of map '" + this.name + "' must not contain an unpaired surrogate");
+		byte[] encoded = this.codec.encode(value);
+		long size = (long) keyBytes.length + encoded.length;
+		Assert.isTrue(size <= MapEntry.MAX_BYTES, () -> "A key and a value of " + size + " bytes are over the limit of "
+				+ MapEntry.MAX_BYTES + " bytes for an entry of map '" + this.name + "'. Split the value");
+		// Loaders that disagree choose the same winner, and those that agree send
+		// nothing.
+		int tieBreak = loaded ? ByteBuffer.wrap(Sha256.of(encoded)).getInt() : this.writer.getAsInt();
+		return new MapEntry(key, 0, tieBreak, deadline, (int) size, encoded, null)
+			.withValue(this.codec.decode(encoded));
+	}
+
+	private void requireKey(String key) {
+		if (key == null) {
+			throw new IllegalArgumentException("A key of map '" + this.name + "' must not be null");
+		}
+	}
+
+	private static boolean isWellFormed(String key, byte[] keyBytes) {
+		return key.equals(new String(keyBytes, StandardCharsets.UTF_8));
+	}
+
+}

@@ -1,0 +1,234 @@
+package io.membership.channel.internal.map;
+
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+import io.membership.Subscription;
+import io.membership.channel.Channels;
+import io.membership.channel.ReplicatedMap;
+import io.membership.channel.ReplicatedMapEvent;
+import io.membership.channel.ReplicatedMaps;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
+import io.membership.channel.internal.InternalChannels;
+import io.membership.cluster.Cluster;
+import io.membership.gossip.Membership;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.wire.Sha256;
+import io.membership.spring.internal.PayloadConverter;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.Assert;
+
+/**
+ * Builds the maps of a member, and runs their loaders and their expiry. Needs no
+ * application context. Thread-safe.
+ */
+public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastructureBean {
+
+	private record OpenMap(String name, MapTable table, StateChannel channel, MapOutbox outbox, MapEvents<?> events,
+			Runnable loader, AtomicReference<@Nullable CompletableFuture<Void>> loading) {
+	}
+
+	private static final Logger logger = LoggerFactory.getLogger(DefaultReplicatedMaps.class);
+
+	private static final Pattern NAME_PATTERN = Pattern.compile("[A-Za-z0-9._-]{1,40}");
+
+	private static final int SCOPE_HASH_BYTES = 8;
+
+	private static final long TICK_NANOS = 250_000_000L;
+
+	private final List<OpenMap> maps = new CopyOnWriteArrayList<>();
+
+	private final MapClock clock = new MapClock();
+
+	private final InternalMemberlist member;
+
+	private final InternalChannels channels;
+
+	private final PayloadConverter payloads;
+
+	private final String scopeHash;
+
+	private final Consumer<ReplicatedMapEvent<?>> listener;
+
+	private final long retentionMillis;
+
+	private volatile long limitBytes;
+
+	private volatile int writer;
+
+	private boolean eventsPaused;
+
+	private boolean eventsClosed;
+
+	private @Nullable NodeRuntime tickingRuntime;
+
+	/** Creates the maps of a member, before or after it has started. */
+	public DefaultReplicatedMaps(Membership membership, PayloadConverter payloads, String scope,
+			Consumer<ReplicatedMapEvent<?>> listener) {
+		this.member = InternalMemberlist.of(membership.memberlist());
+		this.channels = InternalChannels.of(Channels.of(membership));
+		this.payloads = payloads;
+		this.scopeHash = HexFormat.of().formatHex(Sha256.of(MapEntry.utf8(scope)), 0, SCOPE_HASH_BYTES);
+		this.listener = listener;
+		Duration retention = (membership instanceof Cluster cluster) ? cluster.config().members().reconnectTimeout()
+				: this.member.config().members().deadMemberRetention();
+		Duration longest = Duration.ofMillis(MapEntry.MAX_DURATION_MILLIS);
+		this.retentionMillis = ((retention.compareTo(longest) < 0) ? retention : longest).toMillis();
+		setLimitAndWriter(MemoryBudget.of(this.member.config().limits().memory(), Runtime.getRuntime().maxMemory()));
+		this.member.whenStarting(this::onStart);
+		if (this.member.isRunning()) {
+			onStart();
+		}
+	}
+
+	@Override
+	public synchronized <V> ReplicatedMap<V> create(String name, ParameterizedTypeReference<V> type,
+			Supplier<? extends Map<String, V>> loader) {
+		Assert.isTrue(name != null && NAME_PATTERN.matcher(name).matches(),
+				() -> "The map name '" + SafeText.of(name) + "' must be 1 to 40 letters, digits, '.', '-' and '_'");
+		Assert.notNull(loader, () -> "The loader of map '" + name + "' must not be null");
+		Assert.state(this.maps.stream().noneMatch((map) -> map.name().equals(name)),
+				() -> "Map '" + name + "' already exists on this member. Create it once, and share it as a bean");
+		ValueCodec codec = new ValueCodec(this.payloads, type.getType());
+		MapEvents<V> events = new MapEvents<>(name, ResolvableType.forType(type), this.member, this.clock,
+				this.listener);
+		MapTable table = new MapTable(name, this.clock, this.retentionMillis, () -> this.limitBytes, codec::decode,
+				events);
+		StateChannel channel = this.channels.open(StateChannelConfig.of("map." + name + "." + this.scopeHash), table);
+		MapOutbox outbox = new MapOutbox(channel, table, this.clock);
+		DefaultReplicatedMap<V> map = new DefaultReplicatedMap<>(name, codec, table, channel, outbox, this.clock,
+				() -> this.writer);
+		this.maps.add(new OpenMap(name, table, channel, outbox, events,
+				() -> map.load(Objects.requireNonNull(loader.get(), "The loader has returned null")),
+				new AtomicReference<>()));
+		activate();
+		return map;
+	}
+
+	/** Holds back all events until the subscription is resumed. Call it first. */
+	public synchronized Subscription pauseEvents() {
+		this.eventsPaused = true;
+		return new Subscription() {
+
+			@Override
+			public void resume() {
+				updateEvents(false);
+			}
+
+			@Override
+			public void close() {
+				updateEvents(true);
+			}
+
+		};
+	}
+
+	private synchronized void updateEvents(boolean closed) {
+		this.eventsPaused = false;
+		this.eventsClosed |= closed;
+		activate();
+	}
+
+	/**
+	 * Loads each map that has been fetched and that no member had.
+	 * @return fails with an {@link IllegalStateException} if a loader does
+	 */
+	public CompletableFuture<?> load() {
+		return CompletableFuture.allOf(this.maps.stream().map(this::load).toArray(CompletableFuture[]::new));
+	}
+
+	public List<MapStatus> statuses() {
+		return this.maps.stream()
+			.map((map) -> new MapStatus(map.name(), map.channel().name(),
+					map.table().isLoaded() && this.channels.isCaughtUp(map.channel()), map.table().size(),
+					map.table().usedBytes(), this.limitBytes, map.table().undecodableCount(),
+					map.table().refusedCount()))
+			.toList();
+	}
+
+	private synchronized void onStart() {
+		this.clock.start(this.member.runtime());
+		setLimitAndWriter(this.member.memory());
+		for (OpenMap map : this.maps) {
+			map.outbox().reset();
+			// Try a failed loader again.
+			map.loading().updateAndGet((loading) -> (loading != null && loading.isDone()) ? null : loading);
+		}
+		activate();
+	}
+
+	private void setLimitAndWriter(MemoryBudget memory) {
+		this.limitBytes = memory.limit() / 2;
+		this.writer = (int) MapEntry.hash(this.member.name() + "/" + this.clock.nextTimestamp());
+	}
+
+	/** Starts what needs both a map and a runtime. */
+	private void activate() {
+		NodeRuntime runtime = this.clock.runtime();
+		for (OpenMap map : this.maps) {
+			if (this.eventsClosed) {
+				map.events().close();
+			}
+			else if (runtime != null && !this.eventsPaused) {
+				map.events().resume();
+			}
+		}
+		if (runtime != null && !this.maps.isEmpty() && !runtime.equals(this.tickingRuntime)) {
+			this.tickingRuntime = runtime;
+			runtime.schedule(TICK_NANOS, () -> tick(runtime));
+		}
+	}
+
+	private void tick(NodeRuntime runtime) {
+		for (OpenMap map : this.maps) {
+			load(map);
+			if (map.table().isExpiryDue()) {
+				runtime.blockingExecutor().execute(map.table()::expire);
+			}
+		}
+		runtime.schedule(TICK_NANOS, () -> tick(runtime));
+	}
+
+	private CompletableFuture<Void> load(OpenMap map) {
+		CompletableFuture<Void> result = new CompletableFuture<>();
+		if (map.table().isLoaded() || !this.channels.isCaughtUp(map.channel())) {
+			return CompletableFuture.completedFuture(null);
+		}
+		CompletableFuture<Void> earlier = map.loading().compareAndExchange(null, result);
+		if (earlier != null) {
+			return earlier;
+		}
+		Objects.requireNonNull(this.clock.runtime()).blockingExecutor().execute(() -> {
+			try {
+				map.loader().run();
+				result.complete(null);
+			}
+			catch (Throwable ex) {
+				logger.error("The loader of map {} has failed", map.name(), SafeText.printable(ex));
+				result.completeExceptionally(
+						new IllegalStateException("The loader of map '" + map.name() + "' has failed", ex));
+			}
+		});
+		return result;
+	}
+
+}

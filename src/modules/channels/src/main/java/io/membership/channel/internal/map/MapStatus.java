@@ -1,0 +1,17 @@
+package io.membership.channel.internal.map;
+
+/**
+ * What the endpoint and the meters show of a map.
+ *
+ * @param name the name of the map
+ * @param channel the name of its channel
+ * @param caughtUp whether it has the cluster's entries, or has been loaded
+ * @param entries the number of values
+ * @param bytes the estimated memory, including tombstones
+ * @param maxBytes the size at which it is full
+ * @param undecodable the number of received values that could not be decoded
+ * @param refused the number of received entries that were invalid or found no room
+ */
+public record MapStatus(String name, String channel, boolean caughtUp, int entries, long bytes, long maxBytes,
+		long undecodable, long refused) {
+}

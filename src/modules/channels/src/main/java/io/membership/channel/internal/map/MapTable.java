@@ -1,0 +1,328 @@
+package io.membership.channel.internal.map;
+
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+import io.membership.channel.ReplicatedState;
+import io.membership.internal.SafeText;
+import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.wire.ByteReader;
+import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.wire.WireException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The latest version of each key of a map. A change or a difference is a header byte and
+ * {@linkplain MapEntry entries}, and a digest is a header byte and {@link Buckets}. The
+ * header is 1 if the sender knows that the map has been loaded, and otherwise 0.
+ * <p>
+ * Thread-safe. Reads take no lock, and neither the event loop nor application code runs
+ * under it.
+ */
+final class MapTable implements ReplicatedState {
+
+	private static final Logger logger = LoggerFactory.getLogger(MapTable.class);
+
+	/** Leaves room for members that have written concurrently, each up to the limit. */
+	private static final int REMOTE_LIMIT_FACTOR = 2;
+
+	private final Map<String, MapEntry> entries = new ConcurrentHashMap<>();
+
+	private final NavigableSet<MapEntry> byDeadline = new TreeSet<>(
+			Comparator.comparingLong(MapEntry::deadline).thenComparing(MapEntry::key));
+
+	private final Buckets buckets = new Buckets();
+
+	private final AtomicLong undecodableCount = new AtomicLong();
+
+	private final AtomicLong refusedCount = new AtomicLong();
+
+	private final RateLimit decodeWarningLimit = new RateLimit(Duration.ofMinutes(1));
+
+	private final RateLimit refusalWarningLimit = new RateLimit(Duration.ofMinutes(1));
+
+	private final String name;
+
+	private final MapClock clock;
+
+	private final long retentionMillis;
+
+	private final LongSupplier limitBytes;
+
+	private final Function<byte[], Object> decoder;
+
+	private final MapEvents<?> events;
+
+	private final AtomicLong usedBytes = new AtomicLong();
+
+	private final AtomicLong valueCount = new AtomicLong();
+
+	private volatile long nextDeadline = MapEntry.NEVER;
+
+	private volatile boolean loaded;
+
+	MapTable(String name, MapClock clock, long retentionMillis, LongSupplier limitBytes,
+			Function<byte[], Object> decoder, MapEvents<?> events) {
+		this.name = name;
+		this.clock = clock;
+		this.retentionMillis = retentionMillis;
+		this.limitBytes = limitBytes;
+		this.decoder = decoder;
+		this.events = events;
+	}
+
+	@Nullable Object get(Object key) {
+		MapEntry entry = this.entries.get(key);
+		return (entry != null && hasValue(entry)) ? entry.value() : null;
+	}
+
+	boolean hasValue(MapEntry entry) {
+		return entry.value() != null && (entry.deadline() == MapEntry.NEVER || entry.deadline() > this.clock.millis());
+	}
+
+	Collection<MapEntry> entries() {
+		return this.entries.values();
+	}
+
+	int size() {
+		return (int) (isExpiryDue() ? entries().stream().filter(this::hasValue).count() : this.valueCount.get());
+	}
+
+	long usedBytes() {
+		return this.usedBytes.get();
+	}
+
+	long undecodableCount() {
+		return this.undecodableCount.get();
+	}
+
+	long refusedCount() {
+		return this.refusedCount.get();
+	}
+
+	boolean isLoaded() {
+		return this.loaded;
+	}
+
+	void markLoaded() {
+		this.loaded = true;
+	}
+
+	/**
+	 * Stores a local write under a new version.
+	 * @return the entry with that version
+	 * @throws IllegalStateException if the map is full
+	 */
+	synchronized MapEntry put(MapEntry entry) {
+		expire();
+		MapEntry current = this.entries.get(entry.key());
+		requireRoom(current, entry);
+		return storeNewVersion(current, entry);
+	}
+
+	/** Returns the tombstone, or {@code null} if a full map does not know the key. */
+	synchronized @Nullable MapEntry remove(String key, int writer) {
+		expire();
+		MapEntry current = this.entries.get(key);
+		MapEntry tombstone = new MapEntry(key, 0, writer, this.clock.millis() + this.retentionMillis,
+				MapEntry.utf8(key).length, null, null);
+		return fits(current, tombstone, 1) ? storeNewVersion(current, tombstone) : null;
+	}
+
+	/** Stores a loaded entry unless the key has a later version, and returns whether. */
+	synchronized boolean load(MapEntry entry) {
+		MapEntry current = this.entries.get(entry.key());
+		if (!entry.supersedes(current)) {
+			return false;
+		}
+		requireRoom(current, entry);
+		replace(current, entry, false);
+		return true;
+	}
+
+	private MapEntry storeNewVersion(@Nullable MapEntry current, MapEntry entry) {
+		// The clock does not follow a timestamp that is centuries ahead.
+		long timestamp = Math.max(this.clock.nextTimestamp(), (current != null) ? current.timestamp() + 1 : 0);
+		MapEntry versioned = entry.withVersion(timestamp, entry.writer());
+		replace(current, versioned, true);
+		return versioned;
+	}
+
+	private boolean fits(@Nullable MapEntry current, MapEntry entry, int limitFactor) {
+		long growth = entry.weight() - ((current != null) ? current.weight() : 0);
+		return growth <= 0 || usedBytes() + growth <= limitFactor * this.limitBytes.getAsLong();
+	}
+
+	private void requireRoom(@Nullable MapEntry current, MapEntry entry) {
+		if (!fits(current, entry, 1)) {
+			throw new IllegalStateException("Map '" + this.name + "' is full: " + this.valueCount + " values and "
+					+ (this.entries.size() - this.valueCount.get()) + " removed keys take " + usedBytes() + " of "
+					+ this.limitBytes.getAsLong() + " bytes, which is half of membership.limits.memory. Raise that "
+					+ "property or the heap on all members, or store less. Removed and expired keys count for "
+					+ Duration.ofMillis(this.retentionMillis) + ".");
+		}
+	}
+
+	@Override
+	public void merge(byte[] change) {
+		ByteReader in = new ByteReader(change, 0);
+		long now = this.clock.millis();
+		try {
+			boolean senderIsLoaded = in.boundedVarint(1) == 1;
+			while (!in.isAtEnd()) {
+				MapEntry entry = MapEntry.read(in, now, this.retentionMillis);
+				if (!this.clock.observe(entry.timestamp())) {
+					refuse("its timestamp is centuries ahead. Check the clocks");
+				}
+				else if (entry.supersedes(this.entries.get(entry.key())) && !tryMerge(decode(entry))) {
+					refuse("the map is at twice its limit. Raise membership.limits.memory or the heap");
+				}
+			}
+			if (senderIsLoaded) {
+				markLoaded();
+			}
+		}
+		catch (WireException ex) {
+			refuse(SafeText.of(ex.getMessage()));
+		}
+	}
+
+	private MapEntry decode(MapEntry entry) {
+		byte[] encoded = entry.encoded();
+		try {
+			return (encoded != null) ? entry.withValue(this.decoder.apply(encoded)) : entry;
+		}
+		catch (Exception | LinkageError | StackOverflowError ex) {
+			this.undecodableCount.incrementAndGet();
+			if (this.decodeWarningLimit.tryAcquire(this.clock.nanoTime())) {
+				logger.warn(
+						"Map {} cannot decode a value, so its key is absent on this member. "
+								+ "The value is still passed on to other members: {}",
+						this.name, SafeText.describe(ex));
+			}
+			return entry;
+		}
+	}
+
+	/** Returns {@code false} if there is no room. */
+	private synchronized boolean tryMerge(MapEntry entry) {
+		expire();
+		MapEntry current = this.entries.get(entry.key());
+		if (entry.supersedes(current)) {
+			if (!fits(current, entry, REMOTE_LIMIT_FACTOR)) {
+				return false;
+			}
+			replace(current, entry, false);
+		}
+		return true;
+	}
+
+	private void refuse(String reason) {
+		this.refusedCount.incrementAndGet();
+		if (this.refusalWarningLimit.tryAcquire(this.clock.nanoTime())) {
+			logger.warn("Map {} has refused an entry of another member: {}", this.name, reason);
+		}
+	}
+
+	boolean isExpiryDue() {
+		long deadline = this.nextDeadline;
+		return deadline != MapEntry.NEVER && deadline <= this.clock.millis();
+	}
+
+	/** Turns expired values into tombstones, and collects old tombstones. */
+	synchronized void expire() {
+		while (isExpiryDue()) {
+			MapEntry due = this.byDeadline.first();
+			if (due.isTombstone()) {
+				this.entries.remove(due.key());
+				account(due, MapEntry.hash(due.key()), -1);
+			}
+			else {
+				replace(due, due.toTombstone(due.deadline() + this.retentionMillis), false);
+			}
+		}
+	}
+
+	private void replace(@Nullable MapEntry current, MapEntry entry, boolean local) {
+		long keyHash = MapEntry.hash(entry.key());
+		this.entries.put(entry.key(), entry);
+		if (current != null) {
+			account(current, keyHash, -1);
+		}
+		account(entry, keyHash, 1);
+		this.events.onChange(current, entry, local);
+	}
+
+	private void account(MapEntry entry, long keyHash, int sign) {
+		this.buckets.update(entry, keyHash, sign);
+		this.usedBytes.addAndGet(sign * entry.weight());
+		if (entry.value() != null) {
+			this.valueCount.addAndGet(sign);
+		}
+		if (entry.deadline() != MapEntry.NEVER) {
+			if (sign > 0) {
+				this.byDeadline.add(entry);
+			}
+			else {
+				this.byDeadline.remove(entry);
+			}
+			this.nextDeadline = this.byDeadline.isEmpty() ? MapEntry.NEVER : this.byDeadline.first().deadline();
+		}
+	}
+
+	@Override
+	public synchronized byte[] digest() {
+		expire();
+		ByteWriter out = header();
+		this.buckets.write(out);
+		return out.toByteArray();
+	}
+
+	@Override
+	public synchronized byte @Nullable [] difference(byte[] remoteDigest) {
+		expire();
+		try {
+			ByteReader in = new ByteReader(remoteDigest, 0);
+			boolean peerIsLoaded = in.boundedVarint(1) == 1;
+			BitSet page = this.buckets.selectPage(Buckets.read(in));
+			if (page.isEmpty()) {
+				return (this.loaded && !peerIsLoaded) ? header().toByteArray() : null;
+			}
+			return encode((entry) -> page.get(Buckets.indexOf(MapEntry.hash(entry.key()))));
+		}
+		catch (WireException ex) {
+			refuse(SafeText.of(ex.getMessage()));
+			return null;
+		}
+	}
+
+	@Override
+	public synchronized byte[] snapshot() {
+		expire();
+		return encode((entry) -> true);
+	}
+
+	private byte[] encode(Predicate<MapEntry> selected) {
+		ByteWriter out = header();
+		long now = this.clock.millis();
+		entries().stream().filter(selected).forEach((entry) -> entry.write(out, now));
+		return out.toByteArray();
+	}
+
+	ByteWriter header() {
+		return new ByteWriter().u8(this.loaded ? 1 : 0);
+	}
+
+}
