@@ -81,6 +81,22 @@ class LargeCallTests extends ClusterScenario {
 		assertThat(this.runs).hasSize(1);
 	}
 
+	/** Takes the fastest call, because the simulator delays some frames in parts. */
+	@Test
+	void replacingBothLinksBetweenRegionsTakesLessThanTheDefaultTimeout() {
+		this.network.latency(ROUND_TRIP.dividedBy(2), ROUND_TRIP.dividedBy(2));
+		List<Duration> times = new ArrayList<>();
+		for (int i = 0; i < 30; i++) {
+			this.middleboxes.forgetConnections(node(0).address());
+			Duration start = this.simulation.now();
+			assertAnswered(call(LARGE, Duration.ofSeconds(9)));
+			times.add(this.simulation.now().minus(start));
+			run(1);
+		}
+		// The first call had no links to replace.
+		assertThat(times.subList(1, times.size())).anyMatch((time) -> time.toMillis() < 3200);
+	}
+
 	@Test
 	void aCallWithTheDefaultTimeoutOpensBothLinksBetweenRegions() {
 		this.network.latency(Duration.ofMillis(125), Duration.ofMillis(125));

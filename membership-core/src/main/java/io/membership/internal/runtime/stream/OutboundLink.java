@@ -29,13 +29,15 @@ final class OutboundLink implements Connection.Listener {
 	static final long IDLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	/**
-	 * The silence that ends a link that was idle, plus a round trip. A call with the
-	 * default timeout survives it twice: for the request and for the answer.
+	 * The silence that ends a link that was idle, unless two round trips take longer. A
+	 * call with the default timeout survives it twice: for the request and for the
+	 * answer.
 	 */
 	private static final long SILENCE_AFTER_IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(750);
 
 	/**
-	 * The same for a busy link, plus two round trips. Congestion is more likely there.
+	 * A busy link gets this plus two round trips, because congestion is more likely
+	 * there.
 	 */
 	private static final long SILENCE_WHILE_BUSY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -99,19 +101,6 @@ final class OutboundLink implements Connection.Listener {
 		open.flush();
 	}
 
-	private void readChallenge(ByteBuffer data) {
-		while (data.hasRemaining() && this.challenge.hasRemaining()) {
-			this.challenge.put(data.get());
-		}
-		if (!this.challenge.hasRemaining()) {
-			this.state = State.GREETING;
-			Connection open = Objects.requireNonNull(this.connection);
-			this.engine.errors
-				.runCatching(() -> writeFrame(open, this.waiting.element().greeting(this.challenge.array())));
-			onWritable();
-		}
-	}
-
 	/** Writes in a later task, so that the packets of one pass share a flush. */
 	@Override
 	public void onWritable() {
@@ -124,6 +113,12 @@ final class OutboundLink implements Connection.Listener {
 	private void writeWaitingPackets() {
 		this.writeScheduled = false;
 		Connection open = Objects.requireNonNull(this.connection);
+		if (this.state == State.AWAITING_CHALLENGE) {
+			// Not earlier, or the peer could admit links that never carry a transfer.
+			this.state = State.GREETING;
+			this.engine.errors
+				.runCatching(() -> writeFrame(open, this.waiting.element().greeting(this.challenge.array())));
+		}
 		boolean wasIdle = this.unacknowledged.isEmpty();
 		while (!this.waiting.isEmpty() && open.isWritable() && this.links.mayWrite(this)) {
 			LinkTransfer transfer = this.waiting.remove();
@@ -137,7 +132,7 @@ final class OutboundLink implements Connection.Listener {
 		if (wasIdle && !this.unacknowledged.isEmpty()) {
 			this.oldestSinceNanos = this.engine.runtime.nanoTime();
 			if (this.state == State.ADMITTED) {
-				this.deadline.expireAfter(SILENCE_AFTER_IDLE_NANOS + this.roundTripNanos);
+				this.deadline.expireAfter(Math.max(SILENCE_AFTER_IDLE_NANOS, 2 * this.roundTripNanos));
 			}
 		}
 	}
@@ -172,8 +167,9 @@ final class OutboundLink implements Connection.Listener {
 
 	@Override
 	public void onData(ByteBuffer data) {
-		if (this.state == State.AWAITING_CHALLENGE) {
-			readChallenge(data);
+		while (data.hasRemaining() && this.challenge.hasRemaining()) {
+			this.challenge.put(data.get());
+			onWritable();
 		}
 		if (data.hasRemaining()) {
 			readAcks(data);
@@ -185,7 +181,8 @@ final class OutboundLink implements Connection.Listener {
 		while (acks.hasRemaining()) {
 			int frames = Byte.toUnsignedInt(acks.get());
 			int greetings = (this.state == State.GREETING) ? 1 : 0;
-			if (frames < greetings || frames - greetings > this.unacknowledged.size()) {
+			if (this.state == State.AWAITING_CHALLENGE || frames < greetings
+					|| frames - greetings > this.unacknowledged.size()) {
 				fail(new IOException(Addresses.format(this.peer.address()) + " does not answer like a member"));
 				return;
 			}

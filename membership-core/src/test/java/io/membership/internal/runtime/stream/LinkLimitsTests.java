@@ -133,6 +133,17 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 		assertThat(outcome.results).containsExactly("IOException");
 	}
 
+	/** Its transfers would otherwise move from link to link forever. */
+	@Test
+	void aPeerCannotAdmitALinkBeforeItsGreetingWasWritten() {
+		LinkOutcome outcome = send("a", new byte[1]);
+		this.runtime.run(Duration.ZERO);
+		this.dialed.get(0).listener.onConnected();
+		this.dialed.get(0).receive(CHALLENGE + "01" + "48");
+		assertThat(this.dialed).hasSize(1);
+		assertThat(outcome.results).containsExactly("IOException");
+	}
+
 	@Test
 	void unsentBytesOfAllLinksShareOneBudget() {
 		send("a", new byte[BUDGET]);
