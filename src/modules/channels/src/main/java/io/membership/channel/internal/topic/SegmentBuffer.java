@@ -65,7 +65,7 @@ final class SegmentBuffer {
 
 	void removeBefore(long segment) {
 		for (long first = first().segment(); first < Math.min(segment, this.end.segment()); first++) {
-			adjustMemoryUsage(-ENTRY_OVERHEAD_BYTES - get(first).content().array().length);
+			adjustMemoryUsage(-ENTRY_OVERHEAD_BYTES - get(first).payload().array().length);
 			this.entries.remove(first);
 		}
 	}
@@ -89,12 +89,7 @@ final class SegmentBuffer {
 		this.memory.adjustUsed(change);
 	}
 
-	record Entry(Position position, Payload content, long createdAtNanos) {
-
-		byte[] payload() {
-			return this.content.toByteArray();
-		}
-
+	record Entry(Position position, Payload payload, long createdAtNanos) {
 	}
 
 }

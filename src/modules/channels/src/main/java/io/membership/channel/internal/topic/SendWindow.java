@@ -334,7 +334,7 @@ final class SendWindow {
 	}
 
 	private boolean fitsDatagram(long number) {
-		return this.stream.buffer.get(number).payload().length <= this.peers.datagramRoom(this.stream.id.topic());
+		return this.stream.buffer.get(number).payload().length() <= this.peers.datagramRoom(this.stream.id.topic());
 	}
 
 	private void sendSegment(long number, boolean preferLink, boolean ackRequested, long via) {
