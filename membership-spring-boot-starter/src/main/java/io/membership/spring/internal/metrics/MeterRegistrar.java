@@ -9,6 +9,10 @@ import io.micrometer.core.instrument.Tags;
 
 /**
  * Registers meters with the name, unit and description of their {@link MeterDefinition}.
+ * <p>
+ * A meter refers to its source weakly, and its function must not capture it. Spring Boot
+ * leaves a closed registry in Micrometer's global one, which would retain the
+ * application.
  *
  * @param registry where to register them
  * @param commonTags tags of every meter
