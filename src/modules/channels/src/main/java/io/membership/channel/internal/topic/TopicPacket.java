@@ -130,11 +130,6 @@ sealed interface TopicPacket {
 	 * @param payload messages and fragments, as {@link SendQueue} writes them
 	 */
 	record Segment(long number, long ageMillis, Payload payload) {
-
-		Segment(long number, long ageMillis, byte[] payload) {
-			this(number, ageMillis, new Payload(payload, 0));
-		}
-
 	}
 
 	/**

@@ -124,7 +124,7 @@ class TopicFuzzTests {
 		Range range = new Range(number(draw), position(draw), number(draw), position(draw));
 		return new Data(route, stream, draw.bool(), number(draw), range,
 				draw.orNull(() -> new Segment(draw.bool() ? range.firstAvailable().segment() : number(draw),
-						number(draw), payload(draw))))
+						number(draw), new Payload(payload(draw), 0))))
 			.encode();
 	}
 
@@ -196,7 +196,7 @@ class TopicFuzzTests {
 			long sender = this.nodes.get(0).id;
 			Node receiver = this.nodes.get(1);
 			Data data = new Data(new Route(sender, receiver.id, 0), new StreamId(sender, topic, nonce), false, 1,
-					new Range(0, Position.START, 1, new Position(1, 0)), new Segment(0, 0, payload));
+					new Range(0, Position.START, 1, new Position(1, 0)), new Segment(0, 0, new Payload(payload, 0)));
 			this.runtime.execute(() -> receiver.receive(data.encode()));
 			this.simulation.runFor(Duration.ZERO);
 		}

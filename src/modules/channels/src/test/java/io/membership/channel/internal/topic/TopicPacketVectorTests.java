@@ -44,7 +44,8 @@ class TopicPacketVectorTests {
 		Range range = new Range(2, new Position(3, 5), 4, new Position(9, 200));
 		return Stream.of(
 				arguments("segment",
-						new Data(new Route(A, B, 0), stream, true, 1_000_000, range, new Segment(8, 12, PAYLOAD))),
+						new Data(new Route(A, B, 0), stream, true, 1_000_000, range,
+								new Segment(8, 12, new Payload(PAYLOAD, 0)))),
 				arguments("heartbeat",
 						new Data(new Route(C, B, 0), new StreamId(A, "_members", 7), false, 1_000_000, range, null)),
 				arguments("status",
@@ -66,7 +67,7 @@ class TopicPacketVectorTests {
 	void aSegmentIsCopiedOnceToBeSentAndNotAtAllToBeDecoded() {
 		byte[] payload = new byte[900_000];
 		Data data = new Data(new Route(A, B, C), new StreamId(A, "t".repeat(TopicPacket.MAX_TOPIC_NAME_BYTES), -2),
-				true, 1, new Range(0, Position.START, 0, Position.START), new Segment(0, 0, payload));
+				true, 1, new Range(0, Position.START, 0, Position.START), new Segment(0, 0, new Payload(payload, 0)));
 		Message.Extension received = new Message.Extension(Message.Extension.Kind.SEGMENT, data.encode().body());
 		assertThat(Allocations.of(() -> MessageCodec.encode(data.encode()))).isLessThan(payload.length * 11L / 10);
 		assertThat(Allocations.of(() -> TopicPacket.decode(received))).isLessThan(payload.length / 10);

@@ -28,7 +28,7 @@ public final class ForgedDirectMessages {
 		long segment = number & ((1L << 40) - 1);
 		Range range = new Range(0, new Position(segment, segment), 0, new Position(segment + 1, segment + 1));
 		return new Data(new Route(from, to, 0), new StreamId(from, topic, nonce), false, 1, range,
-				new Segment(segment, 0, new ByteWriter().varint(0).bytes(message).toByteArray()))
+				new Segment(segment, 0, new Payload(new ByteWriter().varint(0).bytes(message).toByteArray(), 0)))
 			.encode();
 	}
 
