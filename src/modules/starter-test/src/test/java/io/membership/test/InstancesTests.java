@@ -2,9 +2,11 @@ package io.membership.test;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.membership.bus.RemoteEvent;
 import io.membership.cluster.Cluster;
 import io.membership.jobs.OnOwner;
 import org.junit.jupiter.api.Nested;
@@ -17,6 +19,7 @@ import org.springframework.boot.test.context.TestConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -27,6 +30,7 @@ import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 import static io.membership.testing.Eventually.awaitLatch;
+import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.mockito.BDDMockito.given;
@@ -76,6 +80,7 @@ class InstancesTests {
 	}
 
 	@RepeatedTest(2)
+	@Tag("ci")
 	void eachTestStartsWithAllInstancesRunningAndAnOwnerForEachJob() {
 		assertThatOneInstanceRunsTheJob();
 		instance(2).crash();
@@ -115,6 +120,7 @@ class InstancesTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aStopIsAGracefulShutdown() {
 		ThreadPoolTaskScheduler scheduler = instance(2).getBean(ThreadPoolTaskScheduler.class);
 		instance(2).stop();
@@ -137,6 +143,7 @@ class InstancesTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void instancesPauseWithACachedContext() {
 		ThreadPoolTaskScheduler scheduler = instance(1).getBean(ThreadPoolTaskScheduler.class);
 		this.application.pause();
@@ -145,6 +152,12 @@ class InstancesTests {
 		assertThat(scheduler.isRunning()).isTrue();
 		this.cluster.reset();
 		assertThatOneInstanceRunsTheJob();
+	}
+
+	@Test
+	void aRemoteEventOfAnInstanceReachesTheApplication(@Autowired Reports reports) {
+		instance(1).sendRemoteEvent(new Requested("sales"));
+		eventually(() -> assertThat(reports.requested()).containsExactly("sales"));
 	}
 
 	@Test
@@ -175,6 +188,10 @@ class InstancesTests {
 
 	}
 
+	@RemoteEvent
+	record Requested(String report) {
+	}
+
 	interface Mailer {
 
 		String sender();
@@ -184,6 +201,8 @@ class InstancesTests {
 	static class Reports {
 
 		private final AtomicInteger sent = new AtomicInteger();
+
+		private final List<String> requested = new CopyOnWriteArrayList<>();
 
 		@OnOwner("mail")
 		@Scheduled(initialDelayString = "365d", fixedRateString = "365d")
@@ -195,6 +214,15 @@ class InstancesTests {
 		@OnOwner("disabled")
 		@Scheduled(cron = "-")
 		void archive() {
+		}
+
+		@EventListener
+		void onRequest(Requested event) {
+			this.requested.add(event.report());
+		}
+
+		List<String> requested() {
+			return this.requested;
 		}
 
 		int takeCount() {
