@@ -12,7 +12,7 @@
 
 	<artifactId>membership-channels</artifactId>
 	<name>Membership Channels</name>
-	<description>Reliable topics and replicated state, on which service discovery, jobs and the bus are built (incubating)</description>
+	<description>Replicated maps, and the reliable topics and state channels on which service discovery, jobs and the bus are built (incubating)</description>
 
 	<properties>
 		<module.name>io.membership.channel</module.name>
@@ -28,6 +28,11 @@
 		<dependency>
 			<groupId>org.jspecify</groupId>
 			<artifactId>jspecify</artifactId>
+		</dependency>
+		<!-- Encodes the values of maps. -->
+		<dependency>
+			<groupId>tools.jackson.core</groupId>
+			<artifactId>jackson-databind</artifactId>
 		</dependency>
 
 		<dependency>
@@ -56,4 +61,31 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<build>
+		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-compiler-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>default-compile</id>
+						<configuration>
+							<annotationProcessorPaths combine.children="append">
+								<path>
+									<groupId>org.springframework.boot</groupId>
+									<artifactId>spring-boot-configuration-processor</artifactId>
+								</path>
+								<path>
+									<groupId>org.springframework.boot</groupId>
+									<artifactId>spring-boot-autoconfigure-processor</artifactId>
+									<version>${spring-boot.version}</version>
+								</path>
+							</annotationProcessorPaths>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+		</plugins>
+	</build>
 </project>

@@ -26,6 +26,13 @@
 		<dependency>
 			<groupId>io.membership</groupId>
 			<artifactId>membership-channels</artifactId>
+			<!-- Only maps need Jackson 3, and Spring would prefer it to the application's JSON library. -->
+			<exclusions>
+				<exclusion>
+					<groupId>tools.jackson.core</groupId>
+					<artifactId>jackson-databind</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<dependency>
 			<groupId>org.jspecify</groupId>

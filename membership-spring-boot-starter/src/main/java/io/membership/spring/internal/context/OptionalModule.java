@@ -23,6 +23,7 @@ record OptionalModule(String artifactId, List<String> propertyPrefixes, List<Str
 			new OptionalModule("membership-agent",
 					List.of("rpc", "event-handlers", "event-handler", "seeds.mdns", "seeds.mdns-interface"), List.of()),
 			new OptionalModule("membership-bus", List.of("remote-events"), List.of("clusterrefresh")),
+			new OptionalModule("membership-channels", List.of("maps"), List.of()),
 			new OptionalModule("membership-console", List.of(), List.of("clusterconsole")),
 			new OptionalModule("membership-discovery", List.of("services", "seeds.discovery-client"),
 					List.of("clusterservices")),

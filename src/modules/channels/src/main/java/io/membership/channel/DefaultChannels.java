@@ -1,11 +1,13 @@
 package io.membership.channel;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 import io.membership.ConfigException;
 import io.membership.channel.internal.ChannelStatus;
@@ -42,6 +44,9 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 	/** The channels that the application has not closed. Guarded by this object. */
 	private final Map<String, DefaultStateChannel> channelsByName = new LinkedHashMap<>();
 
+	/** Guarded by this object. */
+	private final List<Consumer<String>> observers = new ArrayList<>();
+
 	private volatile Duration handoverTimeout = DEFAULT_HANDOVER_TIMEOUT;
 
 	private DefaultChannels(Membership membership) {
@@ -67,7 +72,14 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 			channel.begin(current);
 		}
 		this.channelsByName.put(settings.name(), channel);
+		this.observers.forEach((observer) -> observer.accept(settings.name()));
 		return channel;
+	}
+
+	@Override
+	public synchronized void forEachChannel(Consumer<String> observer) {
+		this.observers.add(observer);
+		this.channelsByName.keySet().forEach(observer);
 	}
 
 	synchronized void remove(DefaultStateChannel channel) {

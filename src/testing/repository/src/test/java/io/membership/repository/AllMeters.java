@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.bus.internal.cache.CacheMeters;
+import io.membership.channel.internal.metrics.StateMeters;
 import io.membership.channel.internal.metrics.TopicMeters;
 import io.membership.discovery.internal.actuate.ServiceMeters;
 import io.membership.jobs.internal.actuate.JobMeters;
@@ -25,6 +26,7 @@ public final class AllMeters {
 		Map<String, List<MeterDefinition>> meters = new LinkedHashMap<>();
 		meters.put("Starter", ClusterMeters.DEFINITIONS);
 		meters.put("Channels", TopicMeters.DEFINITIONS);
+		meters.put("Replicated maps and state channels", StateMeters.DEFINITIONS);
 		meters.put("Service discovery", ServiceMeters.DEFINITIONS);
 		meters.put("Jobs", JobMeters.DEFINITIONS);
 		meters.put("Cache eviction", CacheMeters.DEFINITIONS);

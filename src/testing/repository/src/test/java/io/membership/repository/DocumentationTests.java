@@ -51,6 +51,7 @@ class DocumentationTests {
 			Map.entry("membership\\.(services\\..*|seeds\\.discovery-client)",
 					"Service discovery (membership-discovery)"),
 			Map.entry("membership\\.remote-events\\..*", "Remote events and caching (membership-bus)"),
+			Map.entry("membership\\.maps\\..*", "Replicated maps (membership-channels)"),
 			Map.entry("membership\\.quorum\\..*", "Scheduled jobs (membership-jobs)"),
 			Map.entry("membership\\.(rpc|event-handler|seeds\\.mdns).*", "Serf agent features (membership-agent)"),
 			Map.entry("membership\\.test\\..*", "Testing (membership-spring-boot-starter-test)"),

@@ -3,9 +3,13 @@ package io.membership.channel.autoconfigure;
 import java.time.Duration;
 
 import io.membership.channel.Channels;
+import io.membership.channel.ReplicatedMaps;
 import io.membership.channel.internal.InternalChannels;
+import io.membership.channel.internal.actuate.ChannelsEndpointContributor;
+import io.membership.channel.internal.metrics.StateMeters;
 import io.membership.channel.internal.metrics.TopicMeters;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.lifecycle.LifecyclePhases;
 import io.membership.spring.internal.lifecycle.MemberLeave;
@@ -15,14 +19,17 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration for the {@link Channels} of the application's member. They are added
- * before the member starts, so that other members know of them from its join on.
+ * Auto-configuration for the {@link Channels} and the {@link ReplicatedMaps} of the
+ * application's member. They are added before the member starts, so that other members
+ * know of them from its join on.
  *
  * @since 0.1.0
  */
@@ -31,14 +38,36 @@ import org.springframework.context.annotation.Lazy;
 public final class MembershipChannelsAutoConfiguration {
 
 	@Bean
+	@ConditionalOnMissingBean
+	MapEventPublisher membershipMapEventPublisher(ApplicationContext context, ClusterRuntime runtime,
+			PayloadConverter payloads) {
+		return new MapEventPublisher(context, runtime.node(), payloads);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	ReplicatedMaps membershipReplicatedMaps(MapEventPublisher publisher) {
+		return publisher.maps();
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	ChannelsEndpointContributor membershipChannelsEndpointContributor(ClusterRuntime runtime,
+			MapEventPublisher publisher) {
+		return new ChannelsEndpointContributor(InternalChannels.of(Channels.of(runtime.node().membership())),
+				publisher.maps());
+	}
+
+	@Bean
 	@Lazy(false)
-	StateWait membershipChannelStateWait(ClusterRuntime runtime, ObjectProvider<MemberLeave> leaves) {
+	StateWait membershipChannelStateWait(ClusterRuntime runtime, ObjectProvider<MemberLeave> leaves,
+			MapEventPublisher publisher) {
 		InternalChannels channels = InternalChannels.of(Channels.of(runtime.node().membership()));
 		channels.setLeaveTimeout(runtime.properties().leave().timeout());
 		// With memberlist's protocol, a member normally leaves as soon as the shutdown
 		// begins. Postpone that, or the changes of the remaining work would be lost.
 		leaves.ifAvailable((leave) -> leave.postponeIf(channels::hasChannelOffEventLoop));
-		return new StateWait(channels, !Duration.ZERO.equals(runtime.properties().waitForJoin()));
+		return new StateWait(channels, publisher.maps(), !Duration.ZERO.equals(runtime.properties().waitForJoin()));
 	}
 
 	@Bean
@@ -58,6 +87,12 @@ public final class MembershipChannelsAutoConfiguration {
 		@Bean
 		TopicMeters membershipTopicMeters(ClusterRuntime runtime) {
 			return new TopicMeters(InternalChannels.of(Channels.of(runtime.node().membership())).metrics(),
+					ClusterNameTag.of(runtime.properties()));
+		}
+
+		@Bean
+		StateMeters membershipStateMeters(ClusterRuntime runtime, MapEventPublisher publisher) {
+			return new StateMeters(InternalChannels.of(Channels.of(runtime.node().membership())), publisher.maps(),
 					ClusterNameTag.of(runtime.properties()));
 		}
 

@@ -1,8 +1,10 @@
 package io.membership.channel.autoconfigure;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.channel.internal.InternalChannels;
+import io.membership.channel.internal.map.DefaultReplicatedMaps;
 import io.membership.spring.internal.lifecycle.StartupWait;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -13,20 +15,23 @@ import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.SmartApplicationListener;
 
 /**
- * Holds the startup until each open channel has its state, and fails it if one cannot be
- * fetched. An application can open a channel at any step, so this waits again before each
- * step that lets work in.
+ * Holds the startup until each open channel has its state and each map is loaded, and
+ * fails it if one of them cannot. An application can open a channel at any step, so this
+ * waits again before each step that lets work in.
  */
 final class StateWait implements SmartApplicationListener, AopInfrastructureBean {
 
 	private final InternalChannels channels;
+
+	private final DefaultReplicatedMaps maps;
 
 	private final boolean enabled;
 
 	/** Distinguishes the startup from a later change of the readiness. */
 	private final AtomicBoolean becomingReady = new AtomicBoolean();
 
-	StateWait(InternalChannels channels, boolean enabled) {
+	StateWait(InternalChannels channels, DefaultReplicatedMaps maps, boolean enabled) {
+		this.maps = maps;
 		this.channels = channels;
 		this.enabled = enabled;
 	}
@@ -64,6 +69,10 @@ final class StateWait implements SmartApplicationListener, AopInfrastructureBean
 	void await() {
 		if (this.enabled) {
 			StartupWait.await(this.channels.whenFetched());
+			CompletableFuture<?> loaded = this.maps.load();
+			StartupWait.await(loaded);
+			// Throws the exception of a loader, which the wait ignores.
+			loaded.join();
 		}
 	}
 

@@ -3,6 +3,7 @@ package io.membership.channel.internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import io.membership.channel.Channels;
 import io.membership.channel.StateChannel;
@@ -43,6 +44,9 @@ public interface InternalChannels extends Channels {
 
 	/** Returns the status of each open channel. */
 	List<ChannelStatus> statuses();
+
+	/** Passes on the name of each open channel, and of each that is opened later. */
+	void forEachChannel(Consumer<String> observer);
 
 	/** Returns whether a channel is open that is not part of the protocol. */
 	boolean hasChannelOffEventLoop();

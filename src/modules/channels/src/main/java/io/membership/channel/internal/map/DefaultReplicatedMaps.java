@@ -57,6 +57,8 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 
 	private final List<OpenMap> maps = new CopyOnWriteArrayList<>();
 
+	private final List<Consumer<String>> observers = new CopyOnWriteArrayList<>();
+
 	private final MapClock clock = new MapClock();
 
 	private final InternalMemberlist member;
@@ -121,6 +123,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 				() -> map.load(Objects.requireNonNull(loader.get(), "The loader has returned null")),
 				new AtomicReference<>()));
 		activate();
+		this.observers.forEach((observer) -> observer.accept(name));
 		return map;
 	}
 
@@ -156,13 +159,25 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		return CompletableFuture.allOf(this.maps.stream().map(this::load).toArray(CompletableFuture[]::new));
 	}
 
+	/** Passes on the name of each map, and of each that is created later. */
+	public synchronized void forEachMap(Consumer<String> observer) {
+		this.observers.add(observer);
+		this.maps.forEach((map) -> observer.accept(map.name()));
+	}
+
 	public List<MapStatus> statuses() {
-		return this.maps.stream()
-			.map((map) -> new MapStatus(map.name(), map.channel().name(),
-					map.table().isLoaded() && this.channels.isCaughtUp(map.channel()), map.table().size(),
-					map.table().usedBytes(), this.limitBytes, map.table().undecodableCount(),
-					map.table().refusedCount()))
-			.toList();
+		return this.maps.stream().map(this::status).toList();
+	}
+
+	public MapStatus status(String name) {
+		return status(this.maps.stream().filter((map) -> map.name().equals(name)).findFirst().orElseThrow());
+	}
+
+	private MapStatus status(OpenMap map) {
+		MapTable table = map.table();
+		return new MapStatus(map.name(), map.channel().name(),
+				table.isLoaded() && this.channels.isCaughtUp(map.channel()), table.size(), table.usedBytes(),
+				this.limitBytes, table.undecodableCount(), table.refusedCount());
 	}
 
 	private synchronized void onStart() {
@@ -209,10 +224,11 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	}
 
 	private CompletableFuture<Void> load(OpenMap map) {
-		CompletableFuture<Void> result = new CompletableFuture<>();
-		if (map.table().isLoaded() || !this.channels.isCaughtUp(map.channel())) {
+		// A loader that has begun is awaited, even if another member's has finished.
+		if (map.loading().get() == null && (map.table().isLoaded() || !this.channels.isCaughtUp(map.channel()))) {
 			return CompletableFuture.completedFuture(null);
 		}
+		CompletableFuture<Void> result = new CompletableFuture<>();
 		CompletableFuture<Void> earlier = map.loading().compareAndExchange(null, result);
 		if (earlier != null) {
 			return earlier;

@@ -1,0 +1,30 @@
+package io.membership.channel.autoconfigure;
+
+import io.membership.channel.internal.map.DefaultReplicatedMaps;
+import io.membership.channel.internal.properties.MapsProperties;
+import io.membership.spring.internal.ContextSubscriber;
+import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.PayloadConverter;
+
+import org.springframework.context.ApplicationContext;
+
+/**
+ * Holds the member's maps, and publishes their changes once the context is ready. Our
+ * beans reach the maps through it, so that a test can mock {@code ReplicatedMaps}.
+ */
+final class MapEventPublisher extends ContextSubscriber {
+
+	private final DefaultReplicatedMaps maps;
+
+	MapEventPublisher(ApplicationContext context, LocalNode node, PayloadConverter payloads) {
+		super(context);
+		this.maps = new DefaultReplicatedMaps(node.membership(), payloads,
+				MapsProperties.scopeOf(context.getEnvironment()), (event) -> publish(node, event));
+		addSubscription(this.maps.pauseEvents());
+	}
+
+	DefaultReplicatedMaps maps() {
+		return this.maps;
+	}
+
+}

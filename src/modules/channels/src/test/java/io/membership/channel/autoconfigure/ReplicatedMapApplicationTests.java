@@ -1,0 +1,163 @@
+package io.membership.channel.autoconfigure;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.membership.channel.ReplicatedMap;
+import io.membership.channel.ReplicatedMapEvent;
+import io.membership.channel.ReplicatedMaps;
+import io.membership.channel.internal.metrics.StateMeters;
+import io.membership.spring.actuate.ClusterEndpointContributor;
+import io.membership.testing.ExpectedError;
+import io.membership.testing.TestApplications;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.env.Environment;
+
+import static io.membership.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
+
+@Tag("ci")
+class ReplicatedMapApplicationTests {
+
+	@RegisterExtension
+	final TestApplications applications = TestApplications.of(Flags.class);
+
+	@ParameterizedTest
+	@ValueSource(strings = { "serf", "memberlist" })
+	void aMapIsLoadedFetchedRestartedAndHandedOver(String protocol) {
+		Flags first = start("first", "membership.protocol=" + protocol).getBean(Flags.class);
+		assertThat(first.atWebServerStart).isEqualTo(Map.of("loaded-by", "first"));
+		ConfigurableApplicationContext context = start("second", "membership.protocol=" + protocol);
+		Flags second = context.getBean(Flags.class);
+		assertThat(second.atWebServerStart).isEqualTo(Map.of("loaded-by", "first"));
+		context.stop();
+		first.map.put("missed", "on");
+		second.map.put("stopped", "on");
+		context.start();
+		assertThat(second.atWebServerStart).containsOnlyKeys("loaded-by", "missed", "stopped");
+		second.map.put("last", "on");
+		context.close();
+		assertThat(first.map.asMap()).containsOnlyKeys("loaded-by", "missed", "stopped", "last");
+	}
+
+	@Test
+	@ExpectedError("The loader of map flags has failed")
+	void aLoaderThatThrowsFailsTheStartup() {
+		assertThatThrownBy(() -> start("broken")).hasRootCauseMessage("no database")
+			.hasStackTraceContaining("The loader of map 'flags' has failed");
+	}
+
+	@Test
+	void aListenerGetsTheChangesOfItsValueTypeAndMayWrite() {
+		Flags first = start("first").getBean(Flags.class);
+		Flags second = start("second").getBean(Flags.class);
+		first.map.put("ping", "on");
+		eventually(() -> assertThat(second.events).startsWith("loaded-by", "ping").contains("pong"));
+	}
+
+	@Test
+	void onlyApplicationsOfTheSameScopeShareAMap() {
+		start("first", "spring.application.name=shop");
+		assertThat(start("second", "spring.application.name=mail").getBean(Flags.class).map.get("loaded-by"))
+			.isEqualTo("second");
+		assertThat(start("third", "spring.application.name=mail", "membership.maps.scope=shop").getBean(Flags.class).map
+			.get("loaded-by")).isEqualTo("first");
+	}
+
+	@Test
+	void theEndpointAndTheMetersShowEachMapAndChannel() {
+		ConfigurableApplicationContext context = start("first");
+		Map<String, Object> sections = new HashMap<>();
+		context.getBean(ClusterEndpointContributor.class).contribute(sections);
+		assertThat(sections.get("maps")).asInstanceOf(LIST)
+			.singleElement()
+			.extracting("name", "caughtUp", "entries")
+			.containsExactly("flags", true, 1);
+		assertThat(sections.get("channels")).asInstanceOf(LIST).extracting("caughtUp").containsExactly(true);
+		MeterRegistry registry = new SimpleMeterRegistry();
+		context.getBean(StateMeters.class).bindTo(registry);
+		assertThat(registry.get("membership.channel.caught.up").gauge().value()).isOne();
+		context.getBean(ReplicatedMaps.class).create("later", String.class).put("k", "v");
+		assertThat(registry.get("membership.map.entries").tag("map", "later").gauge().value()).isOne();
+	}
+
+	private ConfigurableApplicationContext start(String name, String... properties) {
+		List<String> all = new CopyOnWriteArrayList<>(properties);
+		if (!this.applications.running().isEmpty()) {
+			all.add(TestApplications.joining(this.applications.get("first")));
+		}
+		return this.applications.startAlone(name, all.toArray(String[]::new));
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Flags implements SmartLifecycle {
+
+		private final List<String> events = new CopyOnWriteArrayList<>();
+
+		private final ReplicatedMap<String> map;
+
+		private volatile Map<String, String> atWebServerStart;
+
+		Flags(ReplicatedMaps maps, Environment environment) {
+			String name = environment.getProperty("membership.node-name");
+			this.map = maps.create("flags", String.class, () -> {
+				if (name.equals("broken")) {
+					throw new IllegalStateException("no database");
+				}
+				return Map.of("loaded-by", name);
+			});
+		}
+
+		@EventListener
+		void onText(ReplicatedMapEvent<String> event) {
+			this.events.add(event.key());
+			if (event.key().equals("ping")) {
+				this.map.put("pong", "on");
+			}
+		}
+
+		@EventListener
+		void onBytes(ReplicatedMapEvent<byte[]> event) {
+			this.events.add("wrong type");
+		}
+
+		@Override
+		public void start() {
+			this.atWebServerStart = Map.copyOf(this.map.asMap());
+		}
+
+		@Override
+		public void stop() {
+			this.atWebServerStart = null;
+		}
+
+		@Override
+		public boolean isRunning() {
+			return this.atWebServerStart != null;
+		}
+
+		@Override
+		public int getPhase() {
+			return DEFAULT_PHASE - 2048;
+		}
+
+	}
+
+}
