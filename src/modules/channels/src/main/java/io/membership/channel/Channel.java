@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
@@ -47,6 +48,18 @@ final class Channel implements Topic.Listener {
 	/** Time after which unacknowledged changes are also offered over TCP. */
 	private static final long ACK_TIMEOUT_NANOS = 2_000_000_000L;
 
+	private static final long MAX_WAITING_BYTES = 8 * 1024 * 1024;
+
+	private static final int TASK_OVERHEAD_BYTES = 64;
+
+	/** The size of the changes that wait for the event loop. */
+	private final AtomicLong waitingBytes = new AtomicLong();
+
+	/** The changes that found no room there, and have yet to be deferred. */
+	private final AtomicLong skippedChanges = new AtomicLong();
+
+	private final long maxWaitingBytes;
+
 	private final NodeRuntime runtime;
 
 	private final LoopCalls loopCalls;
@@ -86,6 +99,7 @@ final class Channel implements Topic.Listener {
 		this.localName = context.nodeContext().name();
 		this.runtime = context.nodeContext().runtime();
 		this.loopCalls = context.loopCalls();
+		this.maxWaitingBytes = Math.min(MAX_WAITING_BYTES, context.nodeContext().memory().limit() / 8);
 		this.metrics = metrics;
 		this.members = members;
 		this.config = config;
@@ -100,8 +114,26 @@ final class Channel implements Topic.Listener {
 	}
 
 	void broadcast(byte[] change) {
-		byte[] message = new ByteWriter().u8(TYPE_CHANGE).raw(change).toByteArray();
-		runOnEventLoop(() -> sendOrRequestResync(message));
+		if (this.waitingBytes.get() >= this.maxWaitingBytes) {
+			if (this.skippedChanges.getAndIncrement() == 0) {
+				runOnEventLoop(this::deferSkippedChanges);
+			}
+			return;
+		}
+		byte[] message = new ByteWriter(1 + change.length).u8(TYPE_CHANGE).raw(change).toByteArray();
+		this.waitingBytes.addAndGet(TASK_OVERHEAD_BYTES + message.length);
+		runOnEventLoop(() -> {
+			this.waitingBytes.addAndGet(-TASK_OVERHEAD_BYTES - message.length);
+			sendOrRequestResync(message);
+		});
+	}
+
+	private void deferSkippedChanges() {
+		long count = this.skippedChanges.getAndSet(0);
+		if (count > 0 && this.topic != null && !this.closed) {
+			this.exchange.onLocalChange();
+			defer(this.topic, count);
+		}
 	}
 
 	private void sendOrRequestResync(byte[] message) {
@@ -115,7 +147,11 @@ final class Channel implements Topic.Listener {
 			scheduleAckTimeout(open);
 			return;
 		}
-		this.metrics.increment(Counter.DEFERRED);
+		defer(open, 1);
+	}
+
+	private void defer(Topic open, long count) {
+		this.metrics.add(Counter.DEFERRED, count);
 		this.exchange.handover().onChangeDeferred();
 		if (this.resyncSent.isDone()) {
 			this.resyncSent = new CompletableFuture<>();
@@ -166,6 +202,9 @@ final class Channel implements Topic.Listener {
 	 */
 	CompletableFuture<@Nullable Void> flush(Duration timeout) {
 		return this.loopCalls.call((result) -> runOnEventLoop(() -> {
+			// Another thread may have yet to queue the task that covers the caller's
+			// change.
+			deferSkippedChanges();
 			CompletableFuture<?> handedOver = whenFetched()
 				.thenCompose((fetched) -> this.exchange.handover().hasDeferredChanges() ? handOver(timeout)
 						: CompletableFuture.completedFuture(false));

@@ -456,8 +456,7 @@ final class ChannelExchange {
 			return;
 		}
 		if (remote.last() && this.handover.search().owns(remote.exchange(), remote.sender())) {
-			// Other exchanges fetch what this member lacks, if it stays.
-			this.handover.onConfirmed(remote);
+			onHandoverReply(remote);
 			return;
 		}
 		// The callback outlives the difference, so it must not capture the message.
@@ -491,6 +490,28 @@ final class ChannelExchange {
 		}
 		else {
 			then.run();
+		}
+	}
+
+	/**
+	 * Merges the reply only if more pages follow, which could otherwise repeat the
+	 * entries in which the peer is ahead. Other exchanges fetch the rest, if this member
+	 * stays.
+	 */
+	private void onHandoverReply(Difference reply) {
+		long exchange = reply.exchange();
+		String sender = reply.sender();
+		boolean leaving = reply.isFromLeavingMember();
+		Runnable confirm = () -> {
+			if (this.handover.search().owns(exchange, sender)) {
+				this.handover.onConfirmed(exchange, sender, leaving);
+			}
+		};
+		if (leaving || this.handover.isLastPage(exchange) || reply.difference().length == 0) {
+			confirm.run();
+		}
+		else {
+			this.stateCalls.merge(reply.difference(), 0, true, (changed) -> confirm.run(), confirm);
 		}
 	}
 

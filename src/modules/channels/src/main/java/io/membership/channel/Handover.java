@@ -9,7 +9,6 @@ import java.util.concurrent.TimeoutException;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.channel.ChannelMessage.Difference;
 import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.internal.runtime.LruMap;
 import io.membership.internal.runtime.NodeRuntime;
@@ -122,18 +121,21 @@ final class Handover {
 		this.search.extendTransfer();
 	}
 
+	boolean isLastPage(long exchange) {
+		return this.completeByExchange.getOrDefault(exchange, false);
+	}
+
 	/**
 	 * Called when the peer has merged the difference. One that is leaving does not count,
 	 * because its own handover may have been computed before the merge.
 	 */
-	void onConfirmed(Difference reply) {
-		long exchange = reply.exchange();
-		if (reply.isFromLeavingMember()) {
+	void onConfirmed(long exchange, String peer, boolean peerIsLeaving) {
+		if (peerIsLeaving) {
 			this.completeByExchange.remove(exchange);
-			this.search.onDeclined(exchange, reply.sender());
+			this.search.onDeclined(exchange, peer);
 			this.search.requestNextPage();
 		}
-		else if (this.completeByExchange.getOrDefault(exchange, false)) {
+		else if (isLastPage(exchange)) {
 			endRound(true);
 		}
 		else {

@@ -47,6 +47,21 @@ class HandoverTests {
 	}
 
 	@Test
+	void aWriterThatOutrunsTheEventLoopDefersItsChanges() {
+		Node second = joined("second", CONFIG);
+		byte[] change = new byte[64 * 1024];
+		Arrays.fill(change, (byte) 'x');
+		// No virtual time passes, so the event loop takes none of these 16 MiB.
+		for (int i = 0; i < 256; i++) {
+			this.first.channel.broadcast(change);
+		}
+		this.first.add("last");
+		this.world.await(this.first.channel.flush());
+		assertThat(second.words.contains("last")).isTrue();
+		assertThat(this.first.channel.metrics().count(ChannelMetrics.Counter.DEFERRED)).isGreaterThan(100);
+	}
+
+	@Test
 	void aFlushHandsOverEveryPage() {
 		Node second = joined("second", CONFIG);
 		List.of(this.first, second).forEach((node) -> node.paged = true);

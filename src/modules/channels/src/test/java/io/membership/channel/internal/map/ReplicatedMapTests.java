@@ -1,0 +1,385 @@
+package io.membership.channel.internal.map;
+
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+import io.membership.Subscription;
+import io.membership.channel.Channels;
+import io.membership.channel.ReplicatedMap;
+import io.membership.channel.ReplicatedMapEvent;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
+import io.membership.channel.internal.ChannelStatus;
+import io.membership.channel.internal.InternalChannels;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.wire.ByteWriter;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.spring.PayloadCodec;
+import io.membership.spring.internal.PayloadConverter;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.core.ResolvableType;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** The replicated map, in virtual time. */
+class ReplicatedMapTests {
+
+	private static final Duration RETENTION = Duration.ofMinutes(10);
+
+	private static final Duration SECOND = Duration.ofSeconds(1);
+
+	private static final Duration MINUTE = Duration.ofMinutes(1);
+
+	private static final PayloadConverter NUMBERS = new PayloadConverter(new PayloadCodec() {
+
+		@Override
+		public byte[] encode(Object payload) {
+			return payload.toString().getBytes(StandardCharsets.UTF_8);
+		}
+
+		@Override
+		public Object decode(byte[] payload, Type type) {
+			return Integer.valueOf(new String(payload, StandardCharsets.UTF_8));
+		}
+
+	});
+
+	private final SimulatedCluster world = SimulatedCluster.of(0).seed(3).start();
+
+	private long memory = 128 << 20;
+
+	@Test
+	void eachChangeIsReplicatedAndReportedInOrder() {
+		Node a = new Node("a", null);
+		Node b = new Node("b", a);
+		a.map.put("k", "1");
+		a.map.put("k", "2");
+		this.world.await(a.map.flush());
+		this.world.advance(SECOND);
+		assertThat(b.map.asMap()).isEqualTo(Map.of("k", "2"));
+		b.map.remove("k");
+		this.world.advance(SECOND);
+		assertThat(a.map.get("k")).isNull();
+		assertThat(a.events).containsExactly("ADDED k null>1 local", "UPDATED k 1>2 local", "REMOVED k 2>null");
+		assertThat(b.events).containsExactly("ADDED k null>1", "UPDATED k 1>2", "REMOVED k 2>null local");
+	}
+
+	@Test
+	void aLaterWriteWinsAlthoughItsClockIsBehind() {
+		Node a = new Node("a", null);
+		Node b = new Node("b", a);
+		b.member.faults().stepWallClock(Duration.ofDays(-1));
+		a.map.put("k", "first");
+		this.world.advance(SECOND);
+		b.map.put("k", "second");
+		this.world.advance(SECOND);
+		assertThat(List.of(a.map.get("k"), b.map.get("k"))).containsOnly("second");
+	}
+
+	@Test
+	void aTimeToLiveIgnoresClockSkewAndCountsFromTheWrite() {
+		Node a = new Node("a", null);
+		a.member.faults().stepWallClock(Duration.ofDays(1));
+		a.map.put("k", "v", MINUTE);
+		this.world.advance(Duration.ofSeconds(50));
+		Node b = new Node("b", a);
+		assertThat(b.map.get("k")).isEqualTo("v");
+		this.world.advance(Duration.ofSeconds(11));
+		assertThat(a.map.asMap()).isEmpty();
+		assertThat(b.events).containsExactly("ADDED k null>v", "EXPIRED k v>null");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "partition", "pause", "restart" })
+	void removedAndExpiredKeysDoNotReturnAndTheirTombstonesAreCollected(String fault) throws IOException {
+		Node a = new Node("a", null);
+		Node b = new Node("b", a);
+		a.map.put("removed", "v");
+		a.map.put("expired", "v");
+		this.world.advance(SECOND);
+		switch (fault) {
+			case "partition" -> this.world.partition(b.member);
+			case "pause" -> b.member.faults().pause(MINUTE);
+			default -> b.member.stop();
+		}
+		a.map.remove("removed");
+		a.map.put("expired", "v", SECOND);
+		this.world.advance(MINUTE);
+		this.world.heal();
+		if (fault.equals("restart")) {
+			b.member.cluster().start();
+		}
+		this.world.advance(MINUTE.multipliedBy(2));
+		assertThat(List.of(a, b)).allSatisfy((node) -> assertThat(node.map.asMap()).isEmpty());
+		assertThat(a.events).last().isEqualTo("EXPIRED expired v>null");
+		assertThat(b.status().bytes()).isPositive();
+		this.world.advance(RETENTION);
+		assertThat(List.of(a.status().bytes(), b.status().bytes())).containsOnly(0L);
+	}
+
+	@Test
+	@Tag("ci")
+	void aRepairSendsOnlyWhatDiffers() {
+		Node a = new Node("a", null);
+		IntStream.range(0, 30_000).forEach((i) -> a.map.put("key-" + i, "x".repeat(100)));
+		Node b = new Node("b", a);
+		assertThat(b.map.asMap().size()).isEqualTo(30_000);
+		this.world.advance(MINUTE);
+		long before = a.bytesSent();
+		a.map.put("key-0", "one write");
+		this.world.advance(SECOND);
+		assertThat(a.bytesSent() - before).isLessThan(200);
+		this.world.partition(b.member);
+		this.world.advance(MINUTE);
+		IntStream.range(0, 70).forEach((i) -> a.map.put("key-" + i, "changed"));
+		this.world.advance(MINUTE);
+		before = a.bytesSent() + b.bytesSent();
+		this.world.heal();
+		this.world.advance(MINUTE.multipliedBy(2));
+		assertThat(b.map.asMap().equals(a.map.asMap())).isTrue();
+		assertThat(a.bytesSent() + b.bytesSent() - before).isBetween(1000L, 500_000L);
+	}
+
+	@Test
+	@Tag("ci")
+	void aHundredThousandSmallEntriesFitTheBudgetOfAHeapOf512Megabytes() {
+		Node a = new Node("a", null);
+		IntStream.range(0, 100_000).forEach((i) -> a.map.put("key-" + i, "x".repeat(100)));
+		assertThat(new Node("b", a).map.asMap().size()).isEqualTo(100_000);
+	}
+
+	@Test
+	void aHandoverEndsAlthoughThePeerIsPagesAhead() {
+		Node a = new Node("a", null);
+		Node b = new Node("b", a);
+		StateChannelConfig config = StateChannelConfig.of("table").withExchangeInterval(Duration.ZERO);
+		MapTable behind = table();
+		MapTable ahead = table();
+		StateChannel channel = Channels.of(a.member.cluster()).open(config, behind);
+		Channels.of(b.member.cluster()).open(config, ahead);
+		this.world.advance(MINUTE);
+		for (int i = 0; i < 60; i++) {
+			behind.merge(entry("key-" + i, 1, "x".repeat(60_000)));
+			ahead.merge(entry("key-" + i, 2, "x".repeat(60_000)));
+		}
+		IntStream.range(0, 60).forEach((i) -> ahead.merge(entry("own-" + i, 1, "old")));
+		IntStream.range(0, 60).forEach((i) -> behind.merge(entry("own-" + i, 2, "new")));
+		// A deferred change makes the flush hand over.
+		channel.broadcast(new byte[1_100_000]);
+		this.world.await(channel.flush());
+		assertThat(IntStream.range(0, 60).mapToObj((i) -> ahead.get("own-" + i))).containsOnly("new");
+		assertThat(channel.metrics().bytesSent()).isLessThan(3L * ReplicatedState.PAGE_BYTES);
+	}
+
+	@Test
+	void aValueThatOneMemberCannotDecodeIsAbsentThereAndStillPassedOn() {
+		Node a = new Node("a", null);
+		Node b = new Node("b", a);
+		ReplicatedMap<String> text = a.maps.create("typed", String.class);
+		ReplicatedMap<Integer> numbers = b.maps.create("typed", Integer.class);
+		text.put("good", "1");
+		text.put("bad", "one");
+		this.world.advance(MINUTE);
+		a.member.stop();
+		assertThat(numbers.asMap()).isEqualTo(Map.of("good", 1));
+		assertThat(b.maps.status("typed").undecodable()).isOne();
+		ReplicatedMap<String> later = new Node("c", b).maps.create("typed", String.class);
+		this.world.advance(MINUTE);
+		assertThat(later.asMap()).isEqualTo(Map.of("good", "1", "bad", "one"));
+	}
+
+	@Test
+	void aValueIsCopiedAndMustBeReadable() {
+		Node a = new Node("a", null);
+		ReplicatedMap<byte[]> bytes = a.maps.create("bytes", byte[].class);
+		byte[] value = { 1 };
+		bytes.put("k", value);
+		value[0] = 2;
+		assertThat(bytes.get("k")).containsExactly(1);
+		ReplicatedMap<Double> doubles = a.maps.create("doubles", Double.class);
+		assertThatIllegalArgumentException().isThrownBy(() -> doubles.put("k", 1.5));
+		assertThat(doubles.asMap()).isEmpty();
+	}
+
+	@Test
+	void aFullMapRefusesWritesButKeepsConcurrentOnesAndAllowsRemoval() {
+		this.memory = 8 << 20;
+		Node a = new Node("a", null);
+		Node b = new Node("b", a);
+		this.world.partition(b.member);
+		for (Node node : List.of(a, b)) {
+			assertThatIllegalStateException()
+				.isThrownBy(() -> IntStream.range(0, 1000)
+					.forEach((i) -> node.map.put(node.member.name() + i, "x".repeat(1000) + "y".repeat(500))))
+				.withMessageContaining("Map 'map' is full")
+				.withMessageContaining("membership.limits.memory");
+		}
+		int each = a.map.asMap().size();
+		this.world.heal();
+		this.world.advance(MINUTE);
+		a.map.remove("b0");
+		a.map.remove("unknown");
+		this.world.advance(SECOND);
+		assertThat(List.of(a.map.asMap().size(), b.map.asMap().size())).containsOnly(2 * each - 1);
+	}
+
+	@Test
+	void entriesOfOtherMembersAreRefusedAtTwiceTheLimit() {
+		MapTable table = table(1000);
+		IntStream.range(0, 100).forEach((i) -> table.merge(entry("key-" + i, 1, "v")));
+		assertThat(table.usedBytes()).isBetween(1001L, 2000L);
+		assertThat(table.refusedCount()).isEqualTo(100 - table.size());
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { -1, Long.MAX_VALUE, 1L << 60 })
+	void anAbsurdTimestampCannotBlockAKey(long timestamp) {
+		MapTable table = table();
+		MapTable peer = table();
+		table.merge(entry("k", timestamp, "absurd"));
+		peer.merge(entry("k", timestamp, "absurd"));
+		table.remove("k", 0);
+		peer.merge(table.snapshot());
+		assertThat(peer.get("k")).isNull();
+		assertThat(peer.digest()).isEqualTo(table.digest());
+	}
+
+	@Test
+	void onlyTheFirstMemberLoadsAndAnyWriteWinsOverItsEntries() {
+		Node a = new Node("a", null);
+		Node b = new Node("b", a);
+		ReplicatedMap<String> first = a.maps.create("loaded", String.class,
+				() -> Map.of("kept", "db", "written", "db", "removed", "db"));
+		first.put("written", "new");
+		first.remove("removed");
+		this.world.advance(MINUTE);
+		ReplicatedMap<String> second = b.maps.create("loaded", String.class, () -> Map.of("again", "db"));
+		this.world.advance(MINUTE);
+		assertThat(second.asMap()).isEqualTo(Map.of("kept", "db", "written", "new"));
+	}
+
+	@Test
+	void loadersThatDisagreeConverge() {
+		Node a = new Node("a", null);
+		Node b = new Node("b", a);
+		this.world.partition(b.member);
+		this.world.advance(MINUTE);
+		ReplicatedMap<String> first = a.maps.create("loaded", String.class, () -> Map.of("k", "1"));
+		ReplicatedMap<String> second = b.maps.create("loaded", String.class, () -> Map.of("k", "2"));
+		this.world.advance(MINUTE);
+		assertThat(first.get("k")).isNotEqualTo(second.get("k"));
+		this.world.heal();
+		this.world.advance(MINUTE.multipliedBy(2));
+		assertThat(first.get("k")).isNotNull().isEqualTo(second.get("k"));
+	}
+
+	@Test
+	void aBacklogOfEventsIsCoalescedAndEndsWithTheLastState() {
+		List<ReplicatedMapEvent<?>> events = new ArrayList<>();
+		DefaultReplicatedMaps maps = new DefaultReplicatedMaps(this.world.start("a").cluster(), NUMBERS, "",
+				events::add);
+		Subscription paused = maps.pauseEvents();
+		ReplicatedMap<Integer> map = maps.create("map", Integer.class);
+		IntStream.rangeClosed(1, 10_000).forEach((i) -> map.put("k", i));
+		this.world.advance(SECOND);
+		assertThat(events).isEmpty();
+		paused.resume();
+		this.world.advance(SECOND);
+		assertThat(events.size()).isLessThan(5000);
+		assertThat(events.get(0).oldValue()).isNull();
+		assertThat(events.get(events.size() - 1).newValue()).isEqualTo(10_000);
+	}
+
+	@Test
+	void badInputGetsAClearError() {
+		Node a = new Node("a", null);
+		assertThatIllegalStateException().isThrownBy(() -> a.maps.create("map", String.class))
+			.withMessageContaining("already exists");
+		Map<String, Runnable> calls = Map.of("'a b'", () -> a.maps.create("a b", String.class),
+				"ParameterizedTypeReference", () -> a.maps.create("raw", List.class), "A key of map 'map' must not be",
+				() -> a.map.put(null, "v"), "A value of map", () -> a.map.put("k", null), "must be positive",
+				() -> a.map.put("k", "v", Duration.ZERO), "limit of 65536 bytes",
+				() -> a.map.put("k", "x".repeat(65_536)), "surrogate", () -> a.map.put("\ud800", "v"));
+		calls.forEach((message, call) -> assertThatIllegalArgumentException().isThrownBy(call::run)
+			.withMessageContaining(message));
+		assertThatThrownBy(() -> a.map.asMap().clear()).isInstanceOf(UnsupportedOperationException.class);
+	}
+
+	private MapTable table() {
+		return table(this.memory);
+	}
+
+	private MapTable table(long limit) {
+		MapClock clock = new MapClock();
+		InternalMemberlist member = InternalMemberlist
+			.of((this.world.members().isEmpty() ? this.world.start("x") : this.world.members().get(0)).memberlist());
+		clock.start(member.runtime());
+		Consumer<ReplicatedMapEvent<String>> ignore = (event) -> {
+		};
+		return new MapTable("table", clock, RETENTION.toMillis(), () -> limit,
+				new ValueCodec(NUMBERS, String.class)::decode,
+				new MapEvents<>("table", ResolvableType.forClass(String.class), member, clock, ignore));
+	}
+
+	private static byte[] entry(String key, long timestamp, String value) {
+		ByteWriter out = new ByteWriter().u8(0);
+		new MapEntry(key, timestamp, 0, MapEntry.NEVER, 0, null, value).write(out, 0);
+		return out.toByteArray();
+	}
+
+	private final class Node {
+
+		private final List<String> events = new ArrayList<>();
+
+		private final SimulatedMember member;
+
+		private final DefaultReplicatedMaps maps;
+
+		private final ReplicatedMap<String> map;
+
+		Node(String name, Node seed) {
+			SimulatedCluster world = ReplicatedMapTests.this.world;
+			List<String> seeds = (seed != null) ? List.of(seed.member.joinAddress()) : List.of();
+			this.member = world.start(name,
+					(config) -> config.withMembers((members) -> members.withReconnectTimeout(RETENTION))
+						.withMemberlist((gossip) -> gossip.withSeeds((all) -> all.withAddresses(seeds))
+							.withLimits((limits) -> limits.withMemory(ReplicatedMapTests.this.memory))));
+			this.maps = new DefaultReplicatedMaps(this.member.cluster(), NUMBERS, "",
+					(event) -> this.events.add(event.kind() + " " + event.key() + " " + event.oldValue() + ">"
+							+ event.newValue() + (event.isLocal() ? " local" : "")));
+			this.map = this.maps.create("map", String.class);
+			world.await("the map", () -> status().caughtUp(), MINUTE);
+			world.advance(SECOND);
+		}
+
+		MapStatus status() {
+			return this.maps.status("map");
+		}
+
+		long bytesSent() {
+			return InternalChannels.of(Channels.of(this.member.cluster()))
+				.statuses()
+				.stream()
+				.mapToLong(ChannelStatus::bytesSent)
+				.sum();
+		}
+
+	}
+
+}
