@@ -9,6 +9,7 @@ import java.util.concurrent.Semaphore;
 
 import javax.sql.DataSource;
 
+import io.membership.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.membership.testing.Ports;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,8 @@ class InstanceResourcesTests {
 		TestMember instance = cluster.member("instance-1");
 		Path snapshot = Path.of(instance.getBean(Environment.class).getProperty("membership.snapshot.path"));
 		try {
+			assertThat(application.getBean(ClusterEvents.class)).containsInOrder("service shop registered",
+					"service shop registered");
 			cluster.reset();
 			assertThat(cluster.otherMembers()).containsExactly(instance);
 			for (String port : List.of("local.server.port", "local.management.port")) {
@@ -88,6 +91,12 @@ class InstanceResourcesTests {
 	void memberlistsProtocolIsRefused() {
 		assertThatThrownBy(new TestContextManager(Memberlist.class).getTestContext()::getApplicationContext).rootCause()
 			.hasMessageContaining("requires membership.protocol=serf");
+	}
+
+	@Test
+	@Tag("ci")
+	void aNameThatABeanFixesIsRefused() {
+		assertThatFirstUseFails(FixedName.class, "Could not start instance-1", "membership.node-name");
 	}
 
 	@Test
@@ -173,6 +182,21 @@ class InstanceResourcesTests {
 	@MembershipTest(instances = 1)
 	@ContextHierarchy(@ContextConfiguration(classes = TestApplication.class))
 	static class Hierarchy {
+
+	}
+
+	@MembershipTest(instances = 1)
+	@Import(Renaming.class)
+	static class FixedName {
+
+	}
+
+	static class Renaming {
+
+		@Bean
+		MemberlistConfigCustomizer name() {
+			return (config) -> config.withName("orders-" + config.name());
+		}
 
 	}
 

@@ -27,6 +27,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
 import static io.membership.testing.Eventually.awaitLatch;
@@ -37,6 +38,7 @@ import static org.mockito.BDDMockito.given;
 
 @MembershipTest(instances = 2, members = 1, properties = { "spring.application.name=orders", "orders.inlined=a" })
 @ActiveProfiles("blue")
+@TestPropertySource("/instances.properties")
 @Import(InstancesTests.Jobs.class)
 class InstancesTests {
 
@@ -64,8 +66,8 @@ class InstancesTests {
 			.containsExactlyInAnyOrder("fixed", "member-1", "instance-1", "instance-2");
 		Environment environment = instance(2).getBean(Environment.class);
 		assertThat(environment.getActiveProfiles()).containsExactly("blue");
-		assertThat(environment.resolvePlaceholders("${orders.inlined} ${orders.dynamic} ${membership.seeds.dns}"))
-			.isEqualTo("a b ");
+		assertThat(environment.resolvePlaceholders("${orders.inlined} ${orders.dynamic} ${orders.file}"))
+			.isEqualTo("a b c");
 		assertThat(instance(2).getBean(Reports.class)).isNotSameAs(this.application.getBean(Reports.class));
 	}
 
