@@ -50,6 +50,14 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 		this.clock = clock;
 		this.writer = writer;
 		this.view = Collections.unmodifiableMap(new MapView<>(table));
+		// A time to live starts on arrival. Without the writer's tombstone, a write that
+		// a
+		// pause or a partition has delayed would appear after its end, and stay.
+		table.onExpiry((tombstone) -> {
+			if (tombstone.writer() == writer.getAsInt()) {
+				outbox.add(tombstone);
+			}
+		});
 	}
 
 	@Override

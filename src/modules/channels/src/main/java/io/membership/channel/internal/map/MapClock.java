@@ -51,13 +51,13 @@ final class MapClock {
 		return nanoTime() / 1_000_000;
 	}
 
-	/** Returns a timestamp above all that this member has issued or observed. */
+	/** Returns a timestamp above all that this member has observed. */
 	long nextTimestamp() {
-		return this.latestTimestamp.accumulateAndGet(wallClock(), (latest, wall) -> Math.max(latest + 1, wall));
+		return Math.max(this.latestTimestamp.get() + 1, wallClock());
 	}
 
 	/**
-	 * Advances the clock to the timestamp of another member.
+	 * Advances the clock to the timestamp of a local or remote write.
 	 * @return {@code false} if it is too absurd to accept
 	 */
 	boolean observe(long timestamp) {

@@ -9,6 +9,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -73,6 +74,9 @@ final class MapTable implements ReplicatedState {
 
 	private volatile boolean loaded;
 
+	private volatile Consumer<MapEntry> expiryListener = (tombstone) -> {
+	};
+
 	MapTable(String name, MapClock clock, long retentionMillis, LongSupplier limitBytes,
 			Function<byte[], Object> decoder, MapEvents<?> events) {
 		this.name = name;
@@ -81,6 +85,11 @@ final class MapTable implements ReplicatedState {
 		this.limitBytes = limitBytes;
 		this.decoder = decoder;
 		this.events = events;
+	}
+
+	/** Reports the tombstone of each value that expires, under the lock. */
+	void onExpiry(Consumer<MapEntry> listener) {
+		this.expiryListener = listener;
 	}
 
 	@Nullable Object get(Object key) {
@@ -155,6 +164,7 @@ final class MapTable implements ReplicatedState {
 	private MapEntry storeNewVersion(@Nullable MapEntry current, MapEntry entry) {
 		// The clock does not follow a timestamp that is centuries ahead.
 		long timestamp = Math.max(this.clock.nextTimestamp(), (current != null) ? current.timestamp() + 1 : 0);
+		this.clock.observe(timestamp);
 		MapEntry versioned = entry.withVersion(timestamp, entry.writer());
 		replace(current, versioned, true);
 		return versioned;
@@ -250,7 +260,9 @@ final class MapTable implements ReplicatedState {
 				account(due, MapEntry.hash(due.key()), -1);
 			}
 			else {
-				replace(due, due.toTombstone(due.deadline() + this.retentionMillis), false);
+				MapEntry tombstone = due.toTombstone(due.deadline() + this.retentionMillis);
+				replace(due, tombstone, false);
+				this.expiryListener.accept(tombstone);
 			}
 		}
 	}
