@@ -66,14 +66,14 @@ final class Rollout {
 
 	private Duration faultsEnd = Duration.ZERO;
 
-	Rollout(long seed) {
+	Rollout(long seed, List<Store.Kind> kinds) {
 		this.random = new Random(new SplittableRandom(seed).nextLong());
 		this.cluster = SimulatedCluster.of(0).seed(seed).start();
 		this.network = this.cluster.simulation().network();
 		this.applications = new BusyApplications(this.cluster.simulation());
 		this.story = new Story(this.cluster);
 		this.oracle = new Oracle(this.cluster, this.story);
-		this.kind = pick(List.of(Store.Kind.values()));
+		this.kind = pick(kinds);
 		this.settings = Settings.random(this.random);
 		this.size = 1 + this.random.nextInt(oneIn(2) ? 2 : 5);
 		this.largeWritesLeft = oneIn(3) ? 2 : 0;

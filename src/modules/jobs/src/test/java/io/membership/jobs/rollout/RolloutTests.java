@@ -1,10 +1,13 @@
 package io.membership.jobs.rollout;
 
+import java.util.List;
 import java.util.stream.LongStream;
 
+import io.membership.jobs.rollout.Store.Kind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,6 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RolloutTests {
 
+	private static final List<Kind> ALL_KINDS = List.of(Kind.values());
+
 	static LongStream seeds() {
 		long start = Long.getLong("rollout.start", 100);
 		return LongStream.range(start, start + Long.getLong("rollout.seeds", 40));
@@ -24,14 +29,14 @@ class RolloutTests {
 	@ParameterizedTest(name = "seed {0}")
 	@ValueSource(longs = { 1, 2, 3 })
 	void aRolloutKeepsEveryWriteAndRepeatsNoTrigger(long seed) {
-		new Rollout(seed).play();
+		new Rollout(seed, ALL_KINDS).play();
 	}
 
 	@Tag("ci")
 	@ParameterizedTest(name = "seed {0}")
 	@MethodSource("seeds")
 	void manyRolloutsKeepEveryWriteAndRepeatNoTrigger(long seed) {
-		new Rollout(seed).play();
+		new Rollout(seed, ALL_KINDS).play();
 	}
 
 	/** A missing key with a slow local state, and a flush of a deferred change. */
@@ -39,12 +44,20 @@ class RolloutTests {
 	@ParameterizedTest(name = "seed {0}")
 	@ValueSource(longs = { 69, 173 })
 	void rareRolloutsKeepEveryWriteAndRepeatNoTrigger(long seed) {
-		new Rollout(seed).play();
+		// With other kinds to pick from, these seeds would tell other stories.
+		new Rollout(seed, List.of(Kind.DELEGATE, Kind.CHANNEL, Kind.CHANNEL_WITH_DIGEST, Kind.CHANNEL_WITHOUT_SERF))
+			.play();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "MAP", "MAP_WITHOUT_SERF" })
+	void aRolloutKeepsEveryWriteOfAMap(Kind kind) {
+		new Rollout(kind.ordinal(), List.of(kind)).play();
 	}
 
 	@Test
 	void aSeedReplaysExactly() {
-		assertThat(new Rollout(4).play()).isEqualTo(new Rollout(4).play());
+		assertThat(new Rollout(4, ALL_KINDS).play()).isEqualTo(new Rollout(4, ALL_KINDS).play());
 	}
 
 }

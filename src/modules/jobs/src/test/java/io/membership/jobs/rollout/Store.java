@@ -34,7 +34,11 @@ interface Store {
 
 		CHANNEL_WITH_DIGEST(true, true, () -> new ChannelStore(true)),
 
-		CHANNEL_WITHOUT_SERF(false, true, () -> new ChannelStore(true));
+		CHANNEL_WITHOUT_SERF(false, true, () -> new ChannelStore(true)),
+
+		MAP(true, true, MapStore::new),
+
+		MAP_WITHOUT_SERF(false, true, MapStore::new);
 
 		final boolean usesSerf;
 
