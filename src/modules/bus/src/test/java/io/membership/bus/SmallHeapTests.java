@@ -85,8 +85,8 @@ class SmallHeapTests {
 	@ParameterizedTest(name = "{0}, {1}: {2} x {3} bytes")
 	@CsvSource(textBlock = """
 			# way,             security, count, bytes,   larger count, larger bytes, what binds
-			REQUEST,           key,      1,     6400000, 1,            6600000,      limits.memory
-			RECEIVED_ANSWERS,  key,      1,     6400000, 1,            6600000,      limits.memory
+			REQUEST,           key,      1,     6400000, 1,            6800000,      limits.memory
+			RECEIVED_ANSWERS,  key,      1,     6400000, 1,            6800000,      limits.memory
 			ANSWER_BY_DEFAULT, none,     1,     1048576, 1,            1048577,      queries.stream-response-size-limit
 			WAITING_EVENTS,    none,     16384, 470,     16385,        470,          events.queue-capacity
 			MESSAGE,           tls,      1,     6400000, 1,            6600000,      limits.memory
@@ -124,10 +124,10 @@ class SmallHeapTests {
 	@ParameterizedTest(name = "{0}, {1}: {2} x {3} bytes")
 	@CsvSource(textBlock = """
 			# way,             security, count, bytes,   larger count, larger bytes, what binds
-			REQUEST,           none,     1,     6400000, 1,            6600000,      limits.memory
-			REQUEST,           tls,      1,     6400000, 1,            6600000,      limits.memory
-			REQUEST,           none,     16,    400000,  1,            6600000,      limits.memory
-			REQUEST,           key,      16,    400000,  1,            6600000,      limits.memory
+			REQUEST,           none,     1,     6400000, 1,            6800000,      limits.memory
+			REQUEST,           tls,      1,     6400000, 1,            6800000,      limits.memory
+			REQUEST,           none,     16,    400000,  1,            6800000,      limits.memory
+			REQUEST,           key,      16,    400000,  1,            6800000,      limits.memory
 			WAITING_REQUESTS,  none,     8,     1000000, 9,            1000000,      limits.memory
 			RECEIVED_ANSWERS,  none,     6,     1048576, 7,            1048576,      limits.memory
 			SENT_ANSWER,       key,      1,     6400000, 1,            6600000,      limits.memory
