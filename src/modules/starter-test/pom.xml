@@ -39,6 +39,11 @@
 			<artifactId>membership-jobs</artifactId>
 			<optional>true</optional>
 		</dependency>
+		<dependency>
+			<groupId>io.membership</groupId>
+			<artifactId>membership-channels</artifactId>
+			<optional>true</optional>
+		</dependency>
 		<!-- The simulator, which the production jar does not contain. -->
 		<dependency>
 			<groupId>io.membership</groupId>

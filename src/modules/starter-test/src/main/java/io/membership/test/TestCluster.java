@@ -167,8 +167,8 @@ public final class TestCluster implements SmartLifecycle {
 	}
 
 	/**
-	 * Heals any partition, restarts stopped members, waits for the owners of jobs, and
-	 * resets tags and events.
+	 * Heals any partition, restarts stopped members, waits for jobs and maps, and resets
+	 * tags and events.
 	 */
 	void reset() {
 		startInstancesOnce();
@@ -180,13 +180,21 @@ public final class TestCluster implements SmartLifecycle {
 		// transit could reach the next test.
 		runningMembers().forEach(TestMember::resetTags);
 		awaitAgreement();
-		if (this.instanceCount > 0 && ClassUtils.isPresent("io.membership.jobs.Job", getClass().getClassLoader())) {
-			List<ConfigurableApplicationContext> applications = new ArrayList<>(instanceContexts());
-			applications.add(this.context);
-			poll(DEFAULT_AGREEMENT_TIMEOUT).alias("an owner for each job")
-				.untilAsserted(() -> JobReadiness.require(applications, this.members.size() + 1));
+		if (this.instanceCount > 0) {
+			poll(DEFAULT_AGREEMENT_TIMEOUT).alias("readiness of the instances").untilAsserted(this::requireReadiness);
 		}
 		this.events.clear();
+	}
+
+	private void requireReadiness() {
+		List<ConfigurableApplicationContext> applications = new ArrayList<>(instanceContexts());
+		applications.add(this.context);
+		if (ClassUtils.isPresent("io.membership.jobs.Job", getClass().getClassLoader())) {
+			JobReadiness.require(applications, this.members.size() + 1);
+		}
+		if (ClassUtils.isPresent("io.membership.channel.ReplicatedMap", getClass().getClassLoader())) {
+			MapReadiness.require(applications);
+		}
 	}
 
 	/** Stops the members without notifying the cluster. */

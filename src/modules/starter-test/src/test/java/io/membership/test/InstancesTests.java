@@ -7,6 +7,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.bus.RemoteEvent;
+import io.membership.channel.ReplicatedMap;
+import io.membership.channel.ReplicatedMaps;
 import io.membership.cluster.Cluster;
 import io.membership.jobs.OnOwner;
 import org.junit.jupiter.api.Nested;
@@ -163,6 +165,19 @@ class InstancesTests {
 	}
 
 	@Test
+	@Tag("ci")
+	void aTestStartsWithTheEntriesThatTheLastOneWroteDuringAPartition(@Autowired Flags flags) {
+		this.cluster.partition("instance-1", "instance-2");
+		this.cluster.awaitAgreement();
+		instance(2).getBean(Flags.class).map().put("dark", true);
+		flags.map().put("beta", false);
+		instance(1).crash();
+		this.cluster.reset();
+		assertThat(List.of(flags, instance(1).getBean(Flags.class), instance(2).getBean(Flags.class)))
+			.allSatisfy((copy) -> assertThat(copy.map().asMap()).isEqualTo(Map.of("dark", true, "beta", false)));
+	}
+
+	@Test
 	void aPlainMemberHasNoBeans() {
 		assertThatIllegalStateException().isThrownBy(() -> this.cluster.member("member-1").getBean(Reports.class))
 			.withMessageContaining("member-1 is a plain member");
@@ -192,6 +207,9 @@ class InstancesTests {
 
 	@RemoteEvent
 	record Requested(String report) {
+	}
+
+	record Flags(ReplicatedMap<Boolean> map) {
 	}
 
 	interface Mailer {
@@ -236,6 +254,11 @@ class InstancesTests {
 	@EnableScheduling
 	@TestConfiguration(proxyBeanMethods = false)
 	static class Jobs {
+
+		@Bean
+		Flags flags(ReplicatedMaps maps) {
+			return new Flags(maps.create("flags", Boolean.class));
+		}
 
 		@Bean
 		Reports reports() {

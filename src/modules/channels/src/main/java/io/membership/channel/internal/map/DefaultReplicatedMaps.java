@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.membership.Subscription;
 import io.membership.channel.Channels;
@@ -163,6 +164,11 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	public synchronized void forEachMap(Consumer<String> observer) {
 		this.observers.add(observer);
 		this.maps.forEach((map) -> observer.accept(map.name()));
+	}
+
+	/** Returns a digest of each map by its name. Equal copies have equal digests. */
+	public Map<String, byte[]> digests() {
+		return this.maps.stream().collect(Collectors.toMap(OpenMap::name, (map) -> map.table().digest()));
 	}
 
 	public List<MapStatus> statuses() {
