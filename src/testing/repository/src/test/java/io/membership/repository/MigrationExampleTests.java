@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Runs the examples of the guide to migrating from Hazelcast or JGroups in a cluster,
- * including the coordinator that it links to.
+ * together with those of the coordinator and of a state channel.
  */
 @Tag("checks")
 class MigrationExampleTests {
@@ -57,7 +57,7 @@ class MigrationExampleTests {
 		DocumentExamples.compile(DocumentExamples.all()
 			.stream()
 			.filter((example) -> example.getName().contains("hazelcast")
-					|| example.getName().endsWith("/Coordinator.java"))
+					|| example.getName().matches(".*/(Coordinator|BlockedAddresses)\\.java"))
 			.toList(), classes);
 		try (URLClassLoader loader = new URLClassLoader(new URL[] { classes.toUri().toURL() },
 				getClass().getClassLoader())) {
@@ -99,7 +99,7 @@ class MigrationExampleTests {
 					"membership.bind-port=0", "membership.quorum.size=2", "membership.tags.app=orders")
 			.applyTo(context);
 		context.register(Application.class, loader.loadClass("View"), loader.loadClass("Coordinator"),
-				loader.loadClass("RevokedTokens"));
+				loader.loadClass("BlockedAddresses"));
 		context.refresh();
 		context.publishEvent(new ApplicationStartedEvent(new SpringApplication(), new String[0], context, null));
 		return context;
