@@ -46,6 +46,20 @@ final class HazelcastPeer extends TcpPeer {
 		return new HazelcastMember(cluster, index);
 	}
 
+	/** Returns the settings of a member on loopback that joins the first one. */
+	static Config config(int firstPort, int port) {
+		Config config = new Config(TcpPeer.address(port)).setClusterName("benchmark")
+			.setProperty("hazelcast.phone.home.enabled", "false")
+			.setProperty("hazelcast.logging.type", "none")
+			.setProperty("hazelcast.socket.bind.any", "false");
+		NetworkConfig network = config.getNetworkConfig().setPort(port).setPortAutoIncrement(false);
+		network.getInterfaces().setEnabled(true).addInterface(host(port).getHostAddress());
+		JoinConfig join = network.getJoin();
+		join.getAutoDetectionConfig().setEnabled(false);
+		join.getTcpIpConfig().setEnabled(true).addMember(TcpPeer.address(firstPort));
+		return config;
+	}
+
 	private final class HazelcastMember extends TcpMember implements InitialMembershipListener {
 
 		private final Set<Member> members = ConcurrentHashMap.newKeySet();
@@ -60,27 +74,14 @@ final class HazelcastPeer extends TcpPeer {
 
 		@Override
 		void connect() {
-			HazelcastInstance started = Hazelcast.newHazelcastInstance(config());
+			Config config = config(TcpPeer.port(0), port()).addListenerConfig(new ListenerConfig(this));
+			config.getReliableTopicConfig("benchmark").setReadBatchSize(READ_BATCH);
+			HazelcastInstance started = Hazelcast.newHazelcastInstance(config);
 			ITopic<byte[]> broadcasts = HazelcastPeer.this.reliable ? started.getReliableTopic("benchmark")
 					: started.getTopic("benchmark");
 			broadcasts.addMessageListener(new Listener());
 			this.topic = broadcasts;
 			this.instance = started;
-		}
-
-		private Config config() {
-			Config config = new Config(address()).setClusterName("benchmark")
-				.setProperty("hazelcast.phone.home.enabled", "false")
-				.setProperty("hazelcast.logging.type", "none")
-				.setProperty("hazelcast.socket.bind.any", "false")
-				.addListenerConfig(new ListenerConfig(this));
-			config.getReliableTopicConfig("benchmark").setReadBatchSize(READ_BATCH);
-			NetworkConfig network = config.getNetworkConfig().setPort(port()).setPortAutoIncrement(false);
-			network.getInterfaces().setEnabled(true).addInterface(host(port()).getHostAddress());
-			JoinConfig join = network.getJoin();
-			join.getAutoDetectionConfig().setEnabled(false);
-			join.getTcpIpConfig().setEnabled(true).addMember(TcpPeer.address(TcpPeer.port(0)));
-			return config;
 		}
 
 		@Override
