@@ -107,11 +107,15 @@ final class InboundRequests {
 		});
 	}
 
-	/** Passes a message to the event loop if the memory budget allows. */
+	/**
+	 * Passes a message to the event loop if the memory budget allows. A ping passes even
+	 * while a large reply overdraws the budget, or a joining member would conclude that
+	 * its seed is gone, and start without the state.
+	 */
 	private void reserveMemoryAndDispatch(InetSocketAddress from, Message message, FrameReply reply)
 			throws FrameRefusedException {
 		long size = estimateMemoryBytes(message);
-		if (!this.memory.tryReserve(size)) {
+		if (!(message instanceof Message.Ping) && !this.memory.tryReserve(size)) {
 			throw new FrameRefusedException(TransportDrop.BYTE_BUDGET,
 					"the memory budget for inbound messages is exhausted");
 		}
