@@ -92,8 +92,10 @@ public final class JoinEvidence {
 			record(address, Kind.SILENT, null);
 		}
 		else if (connected && !is(address, Kind.REFUSES)) {
-			record(address, Kind.OWES_STATE, (advice != null) ? advice
-					: new Advice(peer + " has not sent its state: " + cause.getMessage() + ".", "See its log."));
+			record(address, Kind.OWES_STATE,
+					(advice != null) ? advice : new Advice(
+							peer + " has not sent its state: " + cause.getMessage() + ".",
+							"See its log. If the state is too large for it, raise membership.limits.memory there."));
 		}
 	}
 
