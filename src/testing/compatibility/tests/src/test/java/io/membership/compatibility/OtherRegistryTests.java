@@ -152,7 +152,9 @@ class OtherRegistryTests {
 		return servers.start("eureka-server", EurekaServerApplication.class,
 				Map.of("membership.enabled", false, "eureka.client.register-with-eureka", false,
 						"eureka.client.fetch-registry", false, "eureka.server.use-read-only-response-cache", false,
-						"eureka.server.wait-time-in-ms-when-sync-empty", 0));
+						"eureka.server.wait-time-in-ms-when-sync-empty", 0,
+						// Otherwise it replicates to whatever listens on port 8761.
+						"eureka.client.service-url.defaultZone", "http://127.0.0.1:${server.port}/eureka/"));
 	}
 
 	private static String registry(ApplicationProcess eureka) {
