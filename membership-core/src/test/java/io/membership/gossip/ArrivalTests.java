@@ -22,6 +22,7 @@ import io.membership.Keyring;
 import io.membership.gossip.internal.ArrivalSteps;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
@@ -180,6 +181,24 @@ class ArrivalTests {
 		assertThat(state(member)).isEqualTo(ArrivalState.FETCHING);
 		this.stores.get("old").broken = false;
 		advance(2);
+		assertFoundWithState(member);
+	}
+
+	@Test
+	void aPresentMemberIsAwaitedAlthoughItsStreamsFail() {
+		SimulatedMember old = holder();
+		this.stores.get("old").broken = true;
+		SimulatedMember member = start("new", old.address());
+		advance(5);
+		old.memberlist().join(List.of(Addresses.format(member.address())));
+		advance(1);
+		assertThat(member.alive()).contains("old");
+		this.cluster.simulation().network().inbound(old.address(), LinkConditions.GOOD.withStreamsBlocked());
+		advance(30);
+		assertThat(state(member)).isIn(ArrivalState.SEARCHING, ArrivalState.FETCHING);
+		this.stores.get("old").broken = false;
+		this.cluster.simulation().network().inbound(old.address(), LinkConditions.GOOD);
+		advance(15);
 		assertFoundWithState(member);
 	}
 

@@ -280,7 +280,9 @@ public final class Arrival implements ArrivalSteps {
 		Duration timeout = (this.state == ArrivalState.SEARCHING) ? FIRST_PING_TIMEOUT
 				: this.context.config().transport().tcpTimeout();
 		whenDone(this.joiner.pingAny(unanswered, timeout), (running) -> {
-			if (!running && this.pendingMerges.isEmpty()) {
+			// A ping over TCP also fails if a running member is out of connections.
+			boolean present = this.evidence.addressesOwingState().anyMatch(this.table.presentAddresses()::contains);
+			if (!running && !present && this.pendingMerges.isEmpty()) {
 				conclude();
 			}
 			else if (this.state == ArrivalState.SEARCHING) {
