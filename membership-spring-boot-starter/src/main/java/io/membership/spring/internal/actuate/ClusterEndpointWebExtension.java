@@ -168,9 +168,9 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 			@Nullable Boolean ack, @Nullable Integer relayFactor, @Nullable String timeout) {
 		byte[] bytes = ((payload != null) ? payload : "").getBytes(StandardCharsets.UTF_8);
 		return EndpointResponses.okOrNotFound(() -> switch (kind) {
-			case "events" -> publishEvent(name, bytes, Boolean.TRUE.equals(coalesce));
+			case "events" -> publishEvent(requireName(name), bytes, Boolean.TRUE.equals(coalesce));
 			case "queries" -> runQuery(
-					QueryRequest.of(name, bytes)
+					QueryRequest.of(requireName(name), bytes)
 						.toNodes((nodes != null) ? nodes : List.of())
 						.toTags(exactExpressions(TagFilter.parse(tags)))
 						.withAck(Boolean.TRUE.equals(ack))
@@ -179,6 +179,13 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 							requireSerfCluster().defaultQueryTimeout()));
 			default -> null;
 		});
+	}
+
+	private static String requireName(String name) {
+		if (name.isBlank()) {
+			throw new BadRequestException("The field 'name' must not be blank.", List.of());
+		}
+		return name;
 	}
 
 	private PublishedEventDescriptor publishEvent(String name, byte[] payload, boolean coalesce) {

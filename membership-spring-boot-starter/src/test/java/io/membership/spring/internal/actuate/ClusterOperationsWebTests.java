@@ -220,6 +220,14 @@ class ClusterOperationsWebTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(strings = { "events", "queries" })
+	void aBlankNameIsABadRequest(String kind) {
+		HttpResponse<String> response = post("actuator/cluster/" + kind, "{\"name\": \" \"}");
+		assertThat(response.statusCode()).isEqualTo(400);
+		assertThat(JsonPath.<String>read(response.body(), "$.error")).contains("'name' must not be blank");
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "role=we", "role=eb", "role=w.b", "role=web|db", "role=(" })
 	void aQueryMatchesTagsExactly(String tag) {
 		HttpResponse<String> response = post("actuator/cluster/queries",
