@@ -1,5 +1,6 @@
 package io.membership.console.internal.actuate;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,13 +36,15 @@ public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
 
 	private final Supplier<WebEndpointsSupplier> endpoints;
 
+	private final Instant startedAt = Instant.now();
+
 	public ClusterConsoleEndpoint(LocalNode node, Supplier<WebEndpointsSupplier> endpoints) {
 		this.node = node;
 		this.endpoints = endpoints;
 	}
 
 	/**
-	 * Returns the settings of the page.
+	 * Returns the settings of the page, which polls them as its heartbeat.
 	 * @return the protocol, and the endpoints that the page can use
 	 */
 	@ReadOperation
@@ -57,7 +60,8 @@ public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
 				usable.put(endpoint.getEndpointId().toString(), EndpointDescriptor.of(endpoint));
 			}
 		}
-		return new ConsoleDescriptor(path, this.node.cluster().isPresent(), usable);
+		return new ConsoleDescriptor(path, this.node.cluster().isPresent(), usable, this.startedAt.toString(),
+				Instant.now().toString());
 	}
 
 	/**
@@ -67,9 +71,12 @@ public final class ClusterConsoleEndpoint implements AopInfrastructureBean {
 	 * @param serf whether the member uses Serf's protocol; memberlist's protocol has no
 	 * events, queries or tags
 	 * @param endpoints the accessible cluster endpoints, by ID
+	 * @param startedAt when this run of the member began, in ISO 8601 whatever the
+	 * application's JSON settings
+	 * @param now the member's clock, in the same format
 	 */
-	public record ConsoleDescriptor(String path, boolean serf,
-			Map<String, EndpointDescriptor> endpoints) implements OperationResponseBody {
+	public record ConsoleDescriptor(String path, boolean serf, Map<String, EndpointDescriptor> endpoints,
+			String startedAt, String now) implements OperationResponseBody {
 
 	}
 

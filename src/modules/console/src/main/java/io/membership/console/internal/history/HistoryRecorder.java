@@ -2,10 +2,13 @@ package io.membership.console.internal.history;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.Keyring;
+import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
@@ -27,6 +30,8 @@ final class HistoryRecorder {
 
 	private final Subscription subscription;
 
+	private final Set<String> failedMembers = ConcurrentHashMap.newKeySet();
+
 	private long lastStallCount;
 
 	private @Nullable String lastKeyFingerprint;
@@ -35,6 +40,10 @@ final class HistoryRecorder {
 		this.history = history;
 		this.node = node;
 		this.lastKeyFingerprint = primaryKeyFingerprint();
+		cluster.allMembers()
+			.stream()
+			.filter((member) -> member.status() == MemberStatus.FAILED)
+			.forEach((member) -> this.failedMembers.add(member.name()));
 		this.subscription = cluster.subscribe(this::recordEvent);
 	}
 
@@ -66,7 +75,7 @@ final class HistoryRecorder {
 
 	private void recordEvent(SerfEvent event) {
 		if (event instanceof SerfEvent.MembersChanged change) {
-			change.members().forEach((member) -> addMemberEntry(entryKindOf(change, member), member));
+			change.members().forEach((member) -> recordMemberChange(change, member));
 		}
 		else if (event instanceof SerfEvent.User user) {
 			this.history.add("event", null, user.name(), maskedPayloadOf(user));
@@ -82,8 +91,14 @@ final class HistoryRecorder {
 		}
 	}
 
-	private void addMemberEntry(String kind, ClusterMember member) {
-		this.history.add(kind, member.name(), null, Addresses.format(member.address()));
+	/** The protocol announces the removal of a failed member as that member's leave. */
+	private void recordMemberChange(SerfEvent.MembersChanged change, ClusterMember member) {
+		boolean removed = this.failedMembers.remove(member.name()) && change.type() == MemberChange.LEFT;
+		if (change.type() == MemberChange.FAILED) {
+			this.failedMembers.add(member.name());
+		}
+		this.history.add(removed ? "removed" : entryKindOf(change, member), member.name(), null,
+				Addresses.format(member.address()));
 	}
 
 	private static String entryKindOf(SerfEvent.MembersChanged change, ClusterMember member) {

@@ -1,6 +1,7 @@
 // Client for the actuator endpoints. All URLs are relative to this page, so that it works behind a reverse proxy.
 
 const LIMIT_MILLIS = 30000;
+const SETTINGS_MILLIS = 10000;
 const ACCEPTED_TOKEN = 'membership-console.csrf-source';
 
 const here = location.pathname.replace(/\/+$/, '');
@@ -12,7 +13,7 @@ export class Refused extends Error {
 
 /** Loads the list of accessible endpoints from the console endpoint. */
 export async function connect() {
-  settings = await request(here, {});
+  settings = await read(await send(here, {}, SETTINGS_MILLIS));
   base = here.slice(0, here.length - settings.path.length);
   return settings;
 }
@@ -26,6 +27,16 @@ export function can(endpoint, method = 'GET') {
   return settings.endpoints[endpoint]?.methods.includes(method) ?? false;
 }
 
+/** Returns a text that changes whenever the page may do something else than before. */
+export function permissions() {
+  return JSON.stringify([settings.serf, settings.endpoints]);
+}
+
+/** Explains how to permit the operations of an endpoint. */
+export function notPermitted(endpoint) {
+  return `The endpoint ${endpoint} does not permit changes. management.endpoint.${endpoint}.access=unrestricted allows them.`;
+}
+
 /** Returns whether the application records an event history. */
 export function hasHistory() {
   return speaksSerf() && can('cluster');
@@ -33,7 +44,7 @@ export function hasHistory() {
 
 function address(endpoint, path = '', parameters = {}) {
   const query = new URLSearchParams(parameters);
-  return `${base}${settings.endpoints[endpoint].path}${path}${query.size ? `?${query}` : ''}`;
+  return `${base}${settings.endpoints[endpoint]?.path ?? endpoint}${path}${query.size ? `?${query}` : ''}`;
 }
 
 export function get(endpoint, path, parameters, options) {
@@ -51,11 +62,23 @@ export function history() {
 }
 
 export function post(endpoint, path, body, limit) {
-  return write(address(endpoint, path), {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify(body)}, limit);
+  return change(endpoint, address(endpoint, path), {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify(body)}, limit);
 }
 
 export function remove(endpoint, path, parameters) {
-  return write(address(endpoint, path, parameters), {method: 'DELETE'});
+  return change(endpoint, address(endpoint, path, parameters), {method: 'DELETE'});
+}
+
+/** An operation that is no longer permitted ends in a 405, or in a 404 if nothing else is mapped to its path. */
+async function change(endpoint, url, options, limit) {
+  const response = await write(url, options, limit);
+  if ([404, 405].includes(response.status)) {
+    await connect();
+    if (!can(endpoint, options.method)) {
+      throw new Refused(notPermitted(endpoint));
+    }
+  }
+  return read(response);
 }
 
 /**
@@ -75,7 +98,7 @@ async function write(url, options, limit) {
       localStorage.setItem(ACCEPTED_TOKEN, second.source);
     }
   }
-  return read(response);
+  return response;
 }
 
 /**

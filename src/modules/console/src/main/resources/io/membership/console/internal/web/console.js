@@ -1,80 +1,103 @@
-import {can, connect, speaksSerf} from './api.js';
+import {can, permissions, speaksSerf} from './api.js';
 import * as diagnosis from './diagnosis.js';
-import {duration, el, list} from './dom.js';
+import {duration, el, list, setText} from './dom.js';
+import {focusOn, keepingFocus} from './focus.js';
+import {contact, onChange, staleness, watch} from './freshness.js';
 import {health} from './health.js';
 import * as keys from './keys.js';
 import * as map from './map.js';
 import * as members from './members.js';
 import * as messages from './messages.js';
 import * as overview from './overview.js';
+import {onNavigation, route} from './route.js';
 import * as services from './services.js';
-import {onChange, pollingMillis, start, store} from './store.js';
+import {clusterFeed, pollingMillis, store} from './store.js';
 import * as timeline from './timeline.js';
 
-const VIEWS = {overview, members, map, timeline, services, messages, keys, diagnosis};
+const VIEWS = new Map(Object.entries({overview, members, map, timeline, services, messages, keys, diagnosis}));
+const AGE_MILLIS = 1000;
 
 const main = document.getElementById('main');
-let settings = null;
+
+/** The ID of the view on the page, the permissions that it was built for, and its module unless it is unavailable. */
 let current = null;
 
-/** Shows the view named by the URL fragment, such as #members/node-1. */
-function route() {
-  const [id, name] = location.hash.slice(1).split('/', 2);
-  const chosen = VIEWS[id] ? id : 'overview';
-  const moved = current !== null && current !== chosen;
-  current = chosen;
+function draw() {
+  keepingFocus(() => {
+    if (contact.startedAt && (current?.id !== route().view || current.permissions !== permissions())) {
+      open(route().view);
+    }
+    showHeader();
+    showFreshness();
+    current?.view?.update();
+  });
+}
+
+function open(id) {
+  const moved = current !== null && current.id !== id;
+  const view = VIEWS.get(id);
+  const explanation = explainUnavailable(view);
+  current = {id, permissions: permissions(), view: explanation ? null : view};
   showViews();
-  const view = VIEWS[chosen];
-  const missing = view.needs.filter((endpoint) => !can(endpoint));
-  main.replaceChildren(el('h2', {class: 'hidden'}, view.title));
-  if (missing.length) {
-    main.append(explain(missing));
+  main.replaceChildren(el('h2', {class: 'hidden'}, view?.title ?? 'Unknown view'));
+  if (explanation) {
+    main.append(el('div', {class: 'card locked'}, explanation));
   } else {
-    view.show(main, name === undefined ? undefined : decodeURIComponent(name));
+    view.show(main);
   }
   if (moved) {
-    main.focus({preventScroll: true});
+    focusOn(main);
     scrollTo(0, 0);
   }
 }
 
 function showViews() {
-  const views = Object.entries(VIEWS).filter(([, view]) => (speaksSerf() || !view.serf) && (!view.optional || view.needs.every((endpoint) => can(endpoint))));
-  list(document.getElementById('views'), views.map(([id, view]) => ({key: id, version: String(id === current),
-    render: () => el('li', {}, el('a', {href: `#${id}`, 'aria-current': id === current && 'page'}, view.title))})));
-  document.querySelector('.views [aria-current]').scrollIntoView({block: 'nearest', inline: 'nearest'});
+  const views = [...VIEWS].filter(([, view]) => (speaksSerf() || !view.serf) && (!view.module || view.needs.every((endpoint) => can(endpoint))));
+  list(document.getElementById('views'), views.map(([id, view]) => ({key: id, version: String(id === current.id),
+    render: () => el('li', {}, el('a', {href: `#${id}`, 'aria-current': id === current.id && 'page'}, view.title))})));
+  document.querySelector('.views [aria-current]')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
 }
 
-/** Lists the properties that expose the endpoints a view requires. */
-function explain(missing) {
-  const lines = missing.map((endpoint) => `management.endpoint.${endpoint}.access=read-only`);
-  return el('div', {class: 'card locked'},
-    el('p', {}, `This view needs the endpoint ${missing.join(' and ')}. Add ${missing.join(',')} to management.endpoints.web.exposure.include, and allow access:`),
-    el('pre', {tabindex: '0'}, lines.join('\n')));
-}
-
-function update() {
-  const connection = document.getElementById('connection');
-  const state = store.problem ? 'lost' : store.live ? 'live' : 'polling';
-  const text = store.problem ? 'Disconnected' : store.live ? 'Live' : `Updated every ${duration(pollingMillis())}`;
-  if (connection.textContent !== text) {
-    connection.textContent = text;
+/** Returns the paragraphs that explain why a view cannot be shown, or null if it can. */
+function explainUnavailable(view) {
+  if (!view) {
+    return el('p', {}, 'The console has no such view. ', el('a', {href: '#overview'}, 'Go to the overview'), '.');
   }
-  connection.className = `connection ${state}`;
-  document.body.classList.toggle('stale', Boolean(store.problem));
+  if (view.serf && !speaksSerf()) {
+    return el('p', {}, 'This view needs membership.protocol=serf, and this member uses the memberlist protocol.');
+  }
+  const missing = view.needs.filter((endpoint) => !can(endpoint));
+  return missing.length === 0 ? null : [
+    el('p', {}, `This view needs ${view.module ? `${view.module} and ` : ''}the endpoint ${missing.join(' and ')}. `,
+      `Add ${missing.join(',')} to management.endpoints.web.exposure.include, and allow access:`),
+    el('pre', {tabindex: '0'}, missing.map((endpoint) => `management.endpoint.${endpoint}.access=read-only`).join('\n'))];
+}
+
+function showHeader() {
   const {level, title, reasons} = health();
   const pill = document.getElementById('health');
-  if (pill.textContent !== title) {
-    pill.textContent = title;
-  }
+  setText(pill, title);
   Object.assign(pill, {className: `badge ${level}`, title: reasons.join(' '), hidden: !can('cluster')});
-  if (store.cluster) {
-    document.getElementById('self').textContent = store.cluster.self.name;
-    document.title = `${store.cluster.self.name} \u2013 cluster console`;
-  }
-  if (current && VIEWS[current].needs.every((endpoint) => can(endpoint))) {
-    VIEWS[current].update();
-  }
+  const name = store.cluster?.self.name;
+  setText(document.getElementById('self'), name ?? 'Cluster');
+  document.title = name ? `${name} \u2013 cluster console` : 'Cluster console';
+}
+
+function showFreshness() {
+  const stale = staleness([...current?.view?.feeds ?? [], ...(can('cluster') ? [clusterFeed] : [])]);
+  const [state, text] = stale ? ['lost', contact.problem ? 'Disconnected' : 'Out of date']
+    : store.live ? ['live', 'Live'] : ['polling', `Updated every ${duration(pollingMillis())}`];
+  const connection = document.getElementById('connection');
+  setText(connection, text);
+  connection.className = `connection ${state}`;
+  document.body.classList.toggle('stale', Boolean(stale));
+  const banner = document.getElementById('freshness');
+  banner.hidden = !stale;
+  setText(banner, stale ? describe(stale) : '');
+}
+
+function describe({problem, millis}) {
+  return millis === null ? problem : `${problem} This page shows what ${store.cluster?.self.name ?? 'it'} reported ${duration(millis)} ago.`;
 }
 
 document.getElementById('skip').addEventListener('click', () => main.focus());
@@ -84,12 +107,7 @@ main.addEventListener('click', ({target}) => {
     target.closest('tbody tr')?.querySelector('a.name')?.click();
   }
 });
-try {
-  settings = await connect();
-  onChange(update);
-  addEventListener('hashchange', route);
-  route();
-  start();
-} catch (error) {
-  main.replaceChildren(el('p', {class: 'card locked', role: 'alert'}, error.message));
-}
+onChange(draw);
+onNavigation(draw);
+setInterval(showFreshness, AGE_MILLIS);
+watch();

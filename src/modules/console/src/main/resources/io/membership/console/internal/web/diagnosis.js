@@ -1,29 +1,36 @@
-import {get} from './api.js';
-import {badge, dateTime, el, milliseconds} from './dom.js';
+import {asOf, badge, button, count, dateTime, el, list, milliseconds, setText} from './dom.js';
+import {changed} from './freshness.js';
+import {describeArrival} from './health.js';
+import {diagnosisFeed} from './store.js';
 
 export const title = 'Diagnosis';
 export const needs = ['clusterdiagnosis'];
+export const feeds = [diagnosisFeed];
 
 let parts = null;
 
 export function show(root) {
-  parts = {summary: el('p', {class: 'quiet', role: 'status'}), result: el('div', {class: 'stack'}), again: el('button', {type: 'button', click: ask}, 'Try again')};
-  root.append(el('div', {class: 'toolbar'}, parts.summary, parts.again), parts.result);
-  ask();
+  parts = {summary: el('p', {class: 'quiet', role: 'status'}), asOf: el('p', {class: 'quiet as-of'}), result: el('div'), again: button('Try again', () => {
+    diagnosisFeed.refresh();
+    changed();
+  })};
+  root.append(el('div', {class: 'toolbar'}, parts.summary, parts.asOf, parts.again), parts.result);
+  diagnosisFeed.refresh();
 }
 
-/** Each request pings the seeds, so it is repeated only on demand. */
-async function ask() {
-  parts.summary.textContent = 'Trying the seeds, which takes up to five seconds\u2026';
-  parts.again.disabled = true;
-  try {
-    const answer = await get('clusterdiagnosis');
-    parts.summary.textContent = answer.findings.length ? `${answer.findings.length} finding${answer.findings.length > 1 ? 's' : ''}` : 'No problem found.';
-    parts.result.replaceChildren(...sections(answer).filter(Boolean));
-  } catch (error) {
-    parts.summary.textContent = error.message;
+export function update() {
+  const answer = diagnosisFeed.value;
+  setText(parts.summary, diagnosisFeed.problem ?? summary(answer));
+  setText(parts.asOf, asOf(diagnosisFeed));
+  parts.again.ariaDisabled = diagnosisFeed.loading;
+  list(parts.result, answer ? [{key: 'result', version: JSON.stringify(answer), render: () => el('div', {class: 'stack'}, sections(answer))}] : []);
+}
+
+function summary(answer) {
+  if (!answer) {
+    return 'Trying the seeds, which takes up to five seconds\u2026';
   }
-  parts.again.disabled = false;
+  return answer.findings.length ? count(answer.findings.length, 'finding') : 'No problem found';
 }
 
 function sections({findings, self, seeds, providers, refusals, condition, fingerprints}) {
@@ -35,7 +42,7 @@ function sections({findings, self, seeds, providers, refusals, condition, finger
     providers.length > 0 && table('Seed providers', ['Provider', 'Seeds', 'Last answer'], providers.map((it) => [it.name, it.seeds, it.last.error ?? dateTime(it.last.at)])),
     refusals.length > 0 && table('Refused traffic', ['Reason', 'Count', 'From'], refusals.map((it) => [it.reason, it.count, it.peers.join(', ')])),
     table('This member', [], [['Name', self.name], ['Bound to', self.bound], ['Advertises', `${self.advertised}, ${self.reason}`], ['Members that it sees', self.members],
-      ['Clock', dateTime(condition.clock)], ['Health score', condition.healthScore], ['Stalls', condition.stalls],
+      ['Arrival', describeArrival(self.arrival)], ['Clock', dateTime(condition.clock)], ['Health score', condition.healthScore], ['Stalls', condition.stalls],
       ['Keys', fingerprints.keys.join(', ') || 'none: the cluster is not encrypted'], ['Cluster name', fingerprints.clusterName ?? 'none']], true),
   ];
 }
@@ -63,8 +70,4 @@ function table(name, columns, rows, plain = false) {
     el('table', {class: 'rows'}, el('caption', {class: 'hidden'}, name),
       !plain && el('thead', {}, el('tr', {}, columns.map((label) => el('th', {scope: 'col'}, label)))),
       el('tbody', {}, rows.map(([first, ...rest]) => el('tr', {}, el('th', {scope: 'row', class: plain ? 'quiet label' : 'name'}, first), rest.map((cell, index) => el('td', {'data-label': columns[index + 1]}, cell)))))));
-}
-
-export function update() {
-  // refreshed only on demand
 }

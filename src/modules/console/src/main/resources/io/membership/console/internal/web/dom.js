@@ -1,5 +1,9 @@
 // Names, tags, payloads and answers come from the network. They only ever become text nodes and values of inputs, never HTML.
 
+import {keepingFocus, rememberFocus} from './focus.js';
+import {memberTime} from './freshness.js';
+import {memberHref, parameter, setParameter} from './route.js';
+
 const SVG = 'http://www.w3.org/2000/svg';
 
 function fill(node, attributes, children) {
@@ -26,6 +30,28 @@ export function svg(tag, attributes = {}, ...children) {
   return fill(document.createElementNS(SVG, tag), attributes, children);
 }
 
+/** Changes a text only if it differs, so that a selection stays and a screen reader does not repeat it. */
+export function setText(node, text) {
+  if (node.textContent !== text) {
+    node.textContent = text;
+  }
+}
+
+/** Creates a button that keeps the focus while it is unavailable, unlike a disabled one. */
+export function button(label, action) {
+  return el('button', {type: 'button', click: ({currentTarget}) => currentTarget.ariaDisabled === 'true' || action()}, label);
+}
+
+/** Creates a search field for the URL's parameter q. Its sync() follows a change of the URL. */
+export function searchField(attributes) {
+  const node = el('input', {type: 'search', spellcheck: 'false', ...attributes, input: () => setParameter('q', node.value, {replace: true})});
+  return {node, sync: () => {
+    if (node.value !== parameter('q')) {
+      node.value = parameter('q');
+    }
+  }};
+}
+
 const known = new WeakMap();
 
 /**
@@ -33,6 +59,14 @@ const known = new WeakMap();
  * Each item is {key, render, version}: a node is created again if the version differs.
  */
 export function list(parent, items) {
+  if (parent.contains(document.activeElement)) {
+    keepingFocus(() => reconcile(parent, items));
+  } else {
+    reconcile(parent, items);
+  }
+}
+
+function reconcile(parent, items) {
   const before = known.get(parent) || new Map();
   const after = new Map();
   let next = parent.firstChild;
@@ -41,10 +75,9 @@ export function list(parent, items) {
     if (!entry || entry.version !== version) {
       const node = render();
       if (entry) {
-        const focused = focusables(entry.node).indexOf(document.activeElement);
+        node.querySelector('details')?.toggleAttribute('open', entry.node.querySelector('details[open]') !== null);
         next = next === entry.node ? node : next;
         entry.node.replaceWith(node);
-        focusables(node)[focused]?.focus({preventScroll: true});
       }
       entry = {version, node};
     }
@@ -70,28 +103,22 @@ export function list(parent, items) {
 /** The number of rows that a view draws at a time. */
 export const PAGE = 100;
 
-/** Creates the controls of a long list. page(items) returns the items to draw, and turning the page calls redraw. */
-export function pager(redraw) {
-  let first = 0;
-  const button = (label, step) => el('button', {type: 'button', click: () => {
-    first += step;
-    redraw();
-  }}, label);
-  const [range, previous, next] = [el('span', {class: 'quiet'}), button('Previous', -PAGE), button('Next', PAGE)];
+/** Creates the controls of a long list, for the URL's parameter page. page(items) returns the items to draw. */
+export function pager() {
+  let number = 1;
+  const turn = (label, step) => button(label, () => setParameter('page', number + step > 1 ? number + step : ''));
+  const [range, previous, next] = [el('span', {class: 'quiet'}), turn('Previous', -1), turn('Next', 1)];
   const node = el('div', {class: 'pager', role: 'group', 'aria-label': 'Pages', hidden: true}, range, previous, next);
-  return {node, reset: () => first = 0, page: (items) => {
-    first = Math.max(0, Math.min(first, Math.floor((items.length - 1) / PAGE) * PAGE));
+  return {node, page: (items) => {
+    number = Math.max(1, Math.min(parseInt(parameter('page'), 10) || 1, Math.ceil(items.length / PAGE)));
+    const first = (number - 1) * PAGE;
     const last = Math.min(first + PAGE, items.length);
     node.hidden = items.length <= PAGE;
     range.textContent = `${first + 1}\u2013${last} of ${items.length}`;
-    previous.disabled = first === 0;
-    next.disabled = last === items.length;
+    previous.ariaDisabled = first === 0;
+    next.ariaDisabled = last === items.length;
     return items.slice(first, last);
   }};
-}
-
-function focusables(node) {
-  return [...node.querySelectorAll('a, button, input, select, textarea')];
 }
 
 document.getElementById('dialog-no').addEventListener('click', () => document.getElementById('dialog').close());
@@ -112,6 +139,7 @@ export function confirmed({title, text, action, danger = false, field = ''}) {
   input.parentNode.firstChild.textContent = field;
   input.value = '';
   input.required = Boolean(field);
+  const restoreFocus = rememberFocus();
   dialog.showModal();
   if (!field && !danger) {
     yes.focus();
@@ -119,7 +147,12 @@ export function confirmed({title, text, action, danger = false, field = ''}) {
   return new Promise((resolve) => {
     dialog.querySelector('form').onsubmit = () => resolve(field ? input.value : true);
     // the close event of a previous dialog may arrive after this one has opened
-    dialog.onclose = () => dialog.open || resolve(false);
+    dialog.onclose = () => {
+      if (!dialog.open) {
+        restoreFocus();
+        resolve(false);
+      }
+    };
   });
 }
 
@@ -154,7 +187,12 @@ export function milliseconds(value) {
 export function clock(instant) {
   const time = new Date(instant);
   const text = time.toLocaleTimeString([], {hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23'});
-  return time.toDateString() === new Date().toDateString() ? text : `${time.toLocaleDateString([], {month: 'short', day: 'numeric'})} ${text}`;
+  return time.toDateString() === new Date(memberTime()).toDateString() ? text : `${time.toLocaleDateString([], {month: 'short', day: 'numeric'})} ${text}`;
+}
+
+/** Says when the data of a feed was loaded. */
+export function asOf({loadedAt}) {
+  return loadedAt ? `as of ${clock(memberTime(loadedAt))}` : '';
 }
 
 export function dateTime(instant) {
@@ -170,7 +208,7 @@ export function badge(status, text = status) {
 
 /** Links to the details of a member. */
 export function memberLink(name) {
-  return el('a', {href: `#members/${encodeURIComponent(name)}`, class: 'name'}, name);
+  return el('a', {href: memberHref(name), class: 'name'}, name);
 }
 
 /** Links to the console of another member, which must learn nothing about this page. */

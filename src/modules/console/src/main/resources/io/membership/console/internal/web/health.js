@@ -1,20 +1,42 @@
 // Derives the state of the cluster from everything that the page knows. The worst problem decides.
 
-import {count} from './dom.js';
-import {store} from './store.js';
+import {can} from './api.js';
+import {clock, count} from './dom.js';
+import {contact} from './freshness.js';
+import {clusterFeed, diagnosisFeed, isPresent, overviewFeed, store} from './store.js';
 
 const RECENT_MILLIS = 5 * 60 * 1000;
 const NAMED = 3;
 
+/** Each state of a member's arrival: its description, and its level and title if it is a problem. */
+const ARRIVALS = {
+  searching: {text: 'is still searching for its cluster', level: 'warning', title: 'Joining'},
+  fetching: {text: 'is still fetching the state of its cluster', level: 'warning', title: 'Joining'},
+  found: {text: 'found its cluster'},
+  first: {text: 'started a new cluster'},
+  refused: {text: 'was refused by a seed', level: 'critical', title: 'Not in the cluster'},
+  failed: {text: 'could not fetch the state of its cluster', level: 'critical', title: 'Not in the cluster'},
+};
+
+/** Describes whether a member has found its cluster, as a predicate. */
+export function describeArrival(arrival) {
+  return ARRIVALS[arrival]?.text ?? arrival;
+}
+
+/** Returns since when the member has observed the cluster. */
+export function watchingSince() {
+  return clock(contact.startedAt);
+}
+
 /** Returns the members for which the latest comparison of the member lists had a result. */
 export function viewsThat(state) {
-  return store.overview?.agreement?.views.filter((view) => view.state === state) ?? [];
+  return overviewFeed.value?.agreement?.views.filter((view) => view.state === state) ?? [];
 }
 
 /** Returns the URL of another member's console, if it has reported one and is still present. */
 export function consoleOf(member) {
   const url = store.consoles.get(member.name);
-  return !member.isSelf && ['alive', 'suspect', 'leaving'].includes(member.status) && /^https?:\/\//.test(url ?? '') ? url : null;
+  return !member.isSelf && isPresent(member) && /^https?:\/\//.test(url ?? '') ? url : null;
 }
 
 /** Returns whether messages were lost in the last minutes. The counters are totals, which never recover. */
@@ -29,7 +51,7 @@ function named(members, one, many) {
 
 function warnings() {
   const {quorum, jobs} = store.cluster;
-  const findings = store.diagnosis?.findings?.length;
+  const findings = diagnosisFeed.value?.findings?.length;
   const ownerless = quorum?.state === 'present' ? jobs.filter((job) => !job.owner).length : 0;
   return [
     named(store.members.filter(({status}) => status === 'failed'), 'has failed', 'have failed'),
@@ -38,16 +60,17 @@ function warnings() {
     named(viewsThat('silent'), 'does not answer queries', 'do not answer queries'),
     ownerless && `${count(ownerless, 'job has', 'jobs have')} no owner.`,
     losesMessages() && 'Messages were lost in the last five minutes.',
-    store.diagnosis?.error && `The diagnosis is unavailable. ${store.diagnosis.error}`,
-    store.overview?.error && `The comparison of the member lists is unavailable. ${store.overview.error}`,
+    diagnosisFeed.problem && `The diagnosis is unavailable. ${diagnosisFeed.problem}`,
+    overviewFeed.problem && `The comparison of the member lists is unavailable. ${overviewFeed.problem}`,
     findings && `The diagnosis has ${count(findings, 'finding')}.`,
   ].filter(Boolean);
 }
 
 /** Returns {level, title, reasons}. The level is passing only if nothing is known to be wrong. */
 export function health() {
-  if (store.problem) {
-    return {level: 'critical', title: 'No connection', reasons: [store.problem, store.cluster && 'This page shows the last known state.'].filter(Boolean)};
+  const problem = contact.problem ?? clusterFeed.problem;
+  if (problem) {
+    return {level: 'critical', title: 'No connection', reasons: [problem, store.cluster && 'This page shows the last known state.'].filter(Boolean)};
   }
   if (!store.cluster) {
     return {level: 'info', title: 'Checking', reasons: []};
@@ -57,6 +80,10 @@ export function health() {
   const reachable = quorum && `This member reaches ${count(quorum.answering, 'member')} and needs ${quorum.required}.`;
   if (self.status !== 'alive') {
     return {level: 'critical', title: 'Not in the cluster', reasons: ['This member is leaving, has left or has stopped. Its view may be out of date.']};
+  }
+  const arrival = ARRIVALS[self.arrival];
+  if (arrival?.level) {
+    return {level: arrival.level, title: arrival.title, reasons: [`This member ${arrival.text}.`, ...reasons]};
   }
   if (quorum?.state === 'lost') {
     return {level: 'critical', title: 'Quorum lost', reasons: [quorum.answering < quorum.required ? reachable
@@ -68,6 +95,9 @@ export function health() {
   if (reasons.length) {
     return {level: 'warning', title: 'Degraded', reasons};
   }
-  return store.diagnosis === undefined ? {level: 'info', title: 'Checking', reasons: ['Waiting for the diagnosis.']}
-    : {level: 'passing', title: 'Members healthy', reasons: [quorum ? 'No member has failed, and the quorum is present.' : 'No member has failed.']};
+  if (can('clusterdiagnosis') && !diagnosisFeed.value) {
+    return {level: 'info', title: 'Checking', reasons: ['Waiting for the diagnosis.']};
+  }
+  return {level: 'passing', title: 'Members healthy', reasons: [`No member is known to have failed${quorum ? ', and the quorum is present' : ''}.`,
+    `This member has been watching since ${watchingSince()}, and may not know of earlier failures.`]};
 }

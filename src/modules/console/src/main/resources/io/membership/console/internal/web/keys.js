@@ -1,6 +1,7 @@
 import {can, get, hasHistory, post} from './api.js';
-import {badge, confirmed, el, list, memberLink, notice, PAGE, pager} from './dom.js';
-import {paced, store} from './store.js';
+import {asOf, badge, button, confirmed, el, list, memberLink, notice, PAGE, pager, setText} from './dom.js';
+import {onRestart} from './freshness.js';
+import {store, survey} from './store.js';
 import {eventItems} from './timeline.js';
 
 export const title = 'Keys';
@@ -9,54 +10,61 @@ export const serf = true;
 
 const KEY_BYTES = 32;
 const ROTATION_MILLIS = 300000;
-const WATCH_MILLIS = 1500;
 
 /** The response of a member or Serf agent that has no key. */
 const NO_KEY = 'encryption not enabled';
 
 let parts = null;
-let problems = [];
 let rotating = false;
 
+/** Listing the keys queries the whole cluster, so it runs only while this view is open. */
+const keysFeed = survey('clusterkeys', {wanted: () => parts?.keys.isConnected, hurried: () => rotating});
+export const feeds = [keysFeed];
+
+onRestart(() => parts?.steps.replaceChildren());
+
 export function show(root) {
-  parts = {summary: el('p', {class: 'quiet', role: 'status'}, 'Asking all members\u2026'), keys: el('tbody'), problems: el('ul', {class: 'answers'}),
-    steps: el('ol', {class: 'steps'}), events: el('ol', {class: 'events'}), pages: pager(showProblems)};
+  parts = {summary: el('p', {class: 'quiet', role: 'status'}), asOf: el('p', {class: 'quiet as-of'}), keys: el('tbody'), problems: el('ul', {class: 'answers'}),
+    steps: el('ol', {class: 'steps'}), events: el('ol', {class: 'events'}), pages: pager()};
   parts.table = el('table', {hidden: true}, el('caption', {class: 'hidden'}, 'Encryption keys'),
     el('thead', {}, el('tr', {}, ['Fingerprint', 'Members that have it', 'Members that encrypt with it'].map((label) => el('th', {scope: 'col'}, label)))), parts.keys);
   parts.rotation = el('section', {class: 'card form', hidden: true}, el('h3', {}, 'Rotate the key'), rotation(), parts.steps);
   root.append(el('div', {class: 'stack'},
-    el('section', {class: 'card table', 'aria-label': 'Keys'}, el('header', {class: 'head'}, parts.summary,
-      el('button', {type: 'button', click: ask}, 'Ask again')), parts.table, parts.pages.node, parts.problems),
+    el('section', {class: 'card table', 'aria-label': 'Keys'}, el('header', {class: 'head'}, parts.summary, parts.asOf,
+      button('Ask again', () => keysFeed.refresh())), parts.table, parts.pages.node, parts.problems),
     parts.rotation,
     hasHistory() && el('section', {class: 'card', 'aria-label': 'Changes of keys'}, parts.events)));
-  ask();
-  update();
+  keysFeed.reset();
 }
 
-/** Listing the keys queries the whole cluster, so it is repeated only on demand. */
-async function ask() {
-  try {
-    const answer = await get('clusterkeys');
-    const plaintext = answer.answers > 0 && Object.values(answer.messages).filter((text) => text.includes(NO_KEY)).length === answer.answers;
-    parts.table.hidden = answer.keys.length === 0;
-    parts.rotation.hidden = plaintext || !can('clusterkeys', 'POST');
-    parts.summary.textContent = plaintext
-      ? 'The cluster is not encrypted. Members take their first key from membership.encryption.keys when they start.'
-      : answer.keys.length ? `${answer.answers} of ${answer.members} members answered.` : answer.error ?? 'No member answered.';
-    list(parts.keys, answer.keys.map((key) => ({key: key.fingerprint, version: JSON.stringify([key, answer.members]), render: () =>
-      el('tr', {}, el('th', {scope: 'row', class: 'name'}, el('code', {}, key.fingerprint), key.primary > 0 && el('span', {class: 'tag'}, 'in use')),
-        el('td', {}, meter(key.members, answer.members)), el('td', {}, meter(key.primary, answer.members)))})));
-    const texts = {...Object.fromEntries(answer.missing.map((name) => [name, 'did not answer'])), ...(plaintext ? {} : answer.messages)};
-    problems = Object.entries(texts);
-    showProblems();
-  } catch (error) {
-    parts.rotation.hidden = !can('clusterkeys', 'POST');
-    parts.summary.textContent = error.message;
+function isPlaintext({answers, messages}) {
+  return answers > 0 && Object.values(messages).filter((text) => text.includes(NO_KEY)).length === answers;
+}
+
+function summary(answer) {
+  if (!answer) {
+    return 'Asking all members\u2026';
   }
+  if (isPlaintext(answer)) {
+    return 'The cluster is not encrypted. Members take their first key from membership.encryption.keys when they start.';
+  }
+  return answer.keys.length ? `${answer.answers} of ${answer.members} members answered.` : answer.error ?? 'No member answered.';
 }
 
-function showProblems() {
-  list(parts.problems, parts.pages.page(problems).map(([name, text]) => ({key: name, version: text,
+function showKeys(answer) {
+  const keys = answer?.keys ?? [];
+  setText(parts.summary, keysFeed.problem ?? summary(answer));
+  setText(parts.asOf, asOf(keysFeed));
+  parts.table.hidden = keys.length === 0;
+  parts.rotation.hidden = !can('clusterkeys', 'POST') || (answer ? isPlaintext(answer) : !keysFeed.problem);
+  list(parts.keys, keys.map((key) => ({key: key.fingerprint, version: JSON.stringify([key, answer.members]), render: () =>
+    el('tr', {}, el('th', {scope: 'row', class: 'name'}, el('code', {}, key.fingerprint), key.primary > 0 && el('span', {class: 'tag'}, 'in use')),
+      el('td', {}, meter(key.members, answer.members)), el('td', {}, meter(key.primary, answer.members)))})));
+}
+
+function showProblems(answer) {
+  const texts = answer && {...Object.fromEntries(answer.missing.map((name) => [name, 'did not answer'])), ...(isPlaintext(answer) ? {} : answer.messages)};
+  list(parts.problems, parts.pages.page(Object.entries(texts ?? {})).map(([name, text]) => ({key: name, version: text,
     render: () => el('li', {}, memberLink(name), el('span', {class: 'text'}, text))})));
 }
 
@@ -76,27 +84,28 @@ function rotation() {
     key.type = 'text';
     show.setAttribute('aria-pressed', 'true');
   }}, 'Generate');
+  const gone = el('input', {autocomplete: 'off', spellcheck: 'false', placeholder: 'node-3, node-4'});
   const start = el('button', {class: 'primary'}, 'Rotate\u2026');
   return el('form', {submit: async (event) => {
     event.preventDefault();
     const text = 'All members will install this key, encrypt with it, and remove the old ones. A member that starts with an old key is then locked out. Have you saved the new key?';
     if (!rotating && await confirmed({title: 'Rotate the key of the whole cluster?', text, action: 'Rotate', danger: true})) {
-      await rotate(key.value, start);
+      await rotate({key: key.value, ...(gone.value.trim() && {gone: gone.value.trim()})}, start);
       key.value = '';
     }
-  }}, el('label', {}, 'New key, in Base64', key), el('div', {class: 'buttons'}, generate, show, start),
+  }}, el('label', {}, 'New key, in Base64', key), el('label', {}, 'Failed members that are gone for good (optional)', gone),
+  el('div', {class: 'buttons'}, generate, show, start),
   el('p', {class: 'quiet', id: 'key-help'}, 'Save the key first. After the rotation, it must replace the old key in membership.encryption.keys before any member starts.'));
 }
 
 const PHASES = {INSTALL: 'Install', VERIFY_INSTALLED: 'Check that all have it', USE: 'Encrypt with it', VERIFY_USED: 'Check that all use it', REMOVE: 'Remove the old keys'};
 
-async function rotate(key, button) {
+async function rotate(request, start) {
   rotating = true;
-  button.disabled = true;
+  start.ariaDisabled = true;
   steps([], 'INSTALL');
-  watch();
   try {
-    const result = await post('clusterkeys', '/rotate', {key}, ROTATION_MILLIS);
+    const result = await post('clusterkeys', '/rotate', request, ROTATION_MILLIS);
     steps(result.steps, result.complete ? null : result.phase, result.problem, result.because);
     notice(result.complete ? 'The key was rotated.' : `The rotation stopped: ${result.problem}`, !result.complete);
   } catch (error) {
@@ -104,16 +113,8 @@ async function rotate(key, button) {
     notice(error.message, true);
   }
   rotating = false;
-  button.disabled = false;
-  ask();
-}
-
-/** Shows how many members have, and use, each key while a rotation runs. */
-async function watch() {
-  while (rotating && parts.keys.isConnected) {
-    await ask();
-    await new Promise((resolve) => setTimeout(resolve, paced(WATCH_MILLIS)));
-  }
+  start.ariaDisabled = false;
+  keysFeed.refresh();
 }
 
 function steps(done, current, problem, because = []) {
@@ -127,6 +128,8 @@ function steps(done, current, problem, because = []) {
 }
 
 export function update() {
+  showKeys(keysFeed.value);
+  showProblems(keysFeed.value);
   const events = store.events.filter((event) => event.kind === 'key').slice(-10).reverse();
   list(parts.events, eventItems(events));
   parts.events.parentNode && (parts.events.parentNode.hidden = events.length === 0);

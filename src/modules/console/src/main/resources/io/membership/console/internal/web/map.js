@@ -1,6 +1,8 @@
 import {get} from './api.js';
 import {badge, el, milliseconds, pager, svg} from './dom.js';
+import {Feed} from './freshness.js';
 import {worstFirst} from './members.js';
+import {memberHref} from './route.js';
 import {PACE, paced, store} from './store.js';
 
 export const title = 'Map';
@@ -16,32 +18,22 @@ const STEPS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 50
 const ASK_MILLIS = 10000;
 
 let parts = null;
-let coordinates = new Map();
-let asked = 0;
-
-export function show(root) {
-  parts = {picture: el('div', {class: 'map'}), legend: el('p', {class: 'quiet'}), pages: pager(draw)};
-  root.append(el('div', {class: 'card chart'}, parts.pages.node, parts.picture, parts.legend));
-  asked = 0;
-  update();
-}
 
 /** Coordinates change slowly, and most requests do not need them. */
-export async function update() {
-  if (Date.now() - asked > paced(ASK_MILLIS, PACE.unchanged)) {
-    asked = Date.now();
-    const answer = await get('cluster', '', {coordinates: true}).catch(() => null);
-    coordinates = new Map((answer?.members ?? []).map((member) => [member.name, member.coordinate]));
-  }
-  if (parts.picture.isConnected) {
-    draw();
-  }
+const coordinatesFeed = new Feed({wanted: () => parts?.picture.isConnected, isDue: (waited) => waited >= paced(ASK_MILLIS, PACE.unchanged),
+  load: async () => new Map((await get('cluster', '', {coordinates: true})).members.map((member) => [member.name, member.coordinate]))});
+export const feeds = [coordinatesFeed];
+
+export function show(root) {
+  parts = {picture: el('div', {class: 'map'}), legend: el('p', {class: 'quiet'}), pages: pager()};
+  root.append(el('div', {class: 'card chart'}, parts.pages.node, parts.picture, parts.legend));
+  coordinatesFeed.refresh();
 }
 
-function draw() {
+export function update() {
   const self = store.members.find((member) => member.isSelf);
   const page = parts.pages.page(store.members.filter((member) => !member.isSelf && member.status !== 'left').sort(worstFirst));
-  const others = directions(page, coordinates.get(self?.name));
+  const others = directions(page, coordinatesFeed.value?.get(self?.name));
   const known = others.filter((member) => typeof member.rttMillis === 'number');
   const longest = Math.max(STEPS[0], ...known.map((member) => member.rttMillis));
   const edge = STEPS.find((step) => step >= longest) ?? longest;
@@ -55,7 +47,7 @@ function draw() {
     const radius = typeof member.rttMillis === 'number' ? Math.max(18, distance(member.rttMillis)) : edgeRadius + 18;
     const [x, y] = [radius * Math.cos(angle), radius * Math.sin(angle)];
     return svg('g', {class: `dot ${member.status}`, transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})`,
-      click: () => { location.hash = `members/${encodeURIComponent(member.name)}`; }},
+      click: () => { location.hash = memberHref(member.name); }},
       svg('title', {}, `${member.name}: ${member.status}, ${milliseconds(member.rttMillis) || 'round trip unknown'}`),
       member.status === 'failed' ? svg('rect', {x: -5, y: -5, width: 10, height: 10, transform: 'rotate(45)'}) : svg('circle', {r: labelled ? 6 : 4.5}),
       labelled && svg('text', {x: x < -1 ? -11 : 11, y: 4, 'text-anchor': x < -1 ? 'end' : 'start'}, shortened(member.name)));
@@ -71,7 +63,7 @@ function draw() {
 /** Sorts members by their direction as seen from this one, in the two dimensions in which they differ most. */
 function directions(members, origin) {
   const vectors = members.map((member) => {
-    const vector = coordinates.get(member.name);
+    const vector = coordinatesFeed.value?.get(member.name);
     return vector && origin ? vector.map((value, index) => value - origin[index]) : null;
   });
   const dimensions = (origin ?? []).map((_, index) => [index, vectors.reduce((sum, vector) => sum + (vector ? vector[index] ** 2 : 0), 0)])

@@ -1,8 +1,12 @@
 import {can, get, hasHistory, remove, speaksSerf} from './api.js';
-import {badge, confirmed, consoleLink, dateTime, duration, el, list, memberLink, milliseconds, notice, pager} from './dom.js';
-import {consoleOf} from './health.js';
-import {condition} from './services.js';
-import {isMessage, natural, paced, refreshSoon, store} from './store.js';
+import {badge, confirmed, consoleLink, dateTime, duration, el, list, memberLink, milliseconds, notice, pager, searchField} from './dom.js';
+import {focusOn} from './focus.js';
+import {Feed, memberTime} from './freshness.js';
+import {consoleOf, describeArrival, watchingSince} from './health.js';
+import {choice, memberHref, parameter, route, setParameter} from './route.js';
+import {condition, servicesFeed} from './services.js';
+import {isMessage, natural, refreshSoon, store} from './store.js';
+import {formatTag, hasTags, parseTags, tagsOf} from './tags.js';
 import {eventItems} from './timeline.js';
 
 export const title = 'Members';
@@ -18,127 +22,123 @@ const COLUMNS = [
   {id: 'since', label: 'Changed', by: (member) => -Date.parse(member.since)},
   {id: 'rtt', label: 'Round trip', by: (member) => member.rttMillis ?? -1, serf: true},
   {id: 'address', label: 'Address', by: (member) => member.address},
-  {id: 'tags', label: 'Tags', by: (member) => tags(member), serf: true},
+  {id: 'tags', label: 'Tags', by: (member) => tagsOf(member).map(formatTag).join(' '), serf: true},
 ];
 
-const chosen = {text: '', state: 'all', column: 'state', up: true};
-const pages = pager(update);
-let parts = null;
-let shown = null;
-let services = [];
-let protocol = null;
-let asked = 0;
-let catalogAsked = 0;
+const DEFAULT_ORDER = 'state';
 
-export function show(root, name) {
-  shown = name ?? null;
+let parts = null;
+
+/** The name of the member whose details are open, or null. */
+let shown = null;
+
+const detailFeed = new Feed({wanted: () => parts?.detail.isConnected && store.members.some(({name}) => name === shown),
+  isDue: (waited) => waited >= ASK_MILLIS, load: () => get('cluster', '', {name: shown})});
+
+export function show(root) {
+  shown = null;
   parts = {counts: el('div', {class: 'chips', role: 'group', 'aria-label': 'Filter by status'}), body: el('tbody'),
     detail: el('aside', {class: 'detail card', 'aria-label': 'Member', tabindex: '-1'}), empty: el('p', {class: 'empty', hidden: true}),
-    known: el('datalist', {id: 'tags'})};
-  const search = el('input', {type: 'search', value: chosen.text, 'aria-label': 'Search members', list: 'tags', spellcheck: 'false',
-    placeholder: speaksSerf() ? 'Name, address or tag=value' : 'Name or address', input: () => {
-      chosen.text = search.value;
-      pages.reset();
-      update();
-    }});
-  const columns = COLUMNS.filter((column) => speaksSerf() || !column.serf);
-  const sort = el('select', {'aria-label': 'Sort by', change: () => sortBy(sort.value, true)},
-    columns.map((column) => el('option', {value: column.id, selected: column.id === chosen.column}, column.label)));
-  parts.heads = columns.map((column) => el('th', {scope: 'col', class: column.id, 'data-column': column.id},
-    el('button', {type: 'button', click: () => sortBy(column.id)}, column.label)));
+    known: el('datalist', {id: 'tags'}), pages: pager(),
+    search: searchField({'aria-label': 'Search members', list: 'tags', placeholder: speaksSerf() ? 'Name, address or tag=value' : 'Name or address'}),
+    sort: el('select', {'aria-label': 'Sort by', change: () => sortBy(parts.sort.value)}, columns().map(({id, label}) => el('option', {value: id}, label)))};
+  parts.heads = columns().map(({id, label}) => el('th', {scope: 'col', class: id, 'data-column': id},
+    el('button', {type: 'button', click: () => sortBy(order().column.id === id && order().up ? `-${id}` : id)}, label)));
   root.append(
-    el('div', {class: 'toolbar'}, search, parts.known, el('label', {class: 'sort'}, 'Sort by ', sort), parts.counts, pages.node),
+    el('div', {class: 'toolbar'}, parts.search.node, parts.known, el('label', {class: 'sort'}, 'Sort by ', parts.sort), parts.counts, parts.pages.node),
     el('div', {class: 'split'},
       el('div', {class: 'card table'}, el('table', {class: 'members'}, el('caption', {class: 'hidden'}, 'Members of the cluster'),
         el('thead', {}, el('tr', {}, parts.heads, speaksSerf() && el('th', {scope: 'col', class: 'link'}, el('span', {class: 'hidden'}, 'Console')))), parts.body), parts.empty),
       parts.detail));
-  asked = 0;
-  protocol = null;
-  update();
-  if (shown) {
-    parts.detail.focus({preventScroll: true});
-  }
 }
 
-async function loadDetail() {
-  if (shown && Date.now() - asked > ASK_MILLIS) {
-    asked = Date.now();
-    const name = shown;
-    const [member] = await Promise.all([get('cluster', '', {name}).catch(() => null), loadCatalog()]);
-    if (name === shown) {
-      protocol = member?.protocol;
-      update();
-    }
-  }
+function columns() {
+  return COLUMNS.filter((column) => speaksSerf() || !column.serf);
 }
 
-async function loadCatalog() {
-  if (can('clusterservices') && Date.now() - catalogAsked >= paced(0)) {
-    catalogAsked = Date.now();
-    services = (await get('clusterservices', '/catalog').catch(() => null))?.services ?? [];
-  }
+/** The URL names the column to sort by, after a minus sign if the order is descending. */
+function order() {
+  const sort = choice('sort', [DEFAULT_ORDER, ...columns().flatMap(({id}) => [id, `-${id}`])]);
+  return {column: COLUMNS.find(({id}) => id === sort.replace('-', '')), up: !sort.startsWith('-')};
 }
 
-function sortBy(column, always = false) {
-  chosen.up = always || chosen.column !== column || !chosen.up;
-  chosen.column = column;
-  pages.reset();
-  update();
-}
-
-function tags(member) {
-  return Object.entries(member.tags ?? {}).map(([name, value]) => `${name}=${value}`).join('  ');
+function sortBy(sort) {
+  setParameter('sort', sort === DEFAULT_ORDER ? '' : sort);
 }
 
 export function tagPairs(member) {
-  return Object.entries(member.tags ?? {}).map(([name, value]) => el('span', {class: 'pair'}, el('span', {class: 'key'}, `${name}=`), value));
+  return tagsOf(member).map(([name, value]) => el('span', {class: 'pair'}, el('span', {class: 'key'}, `${name}=`), value));
 }
 
-function matches(member) {
-  const text = chosen.text.trim().toLowerCase();
-  return text === '' || member.name.toLowerCase().includes(text) || member.address.includes(text)
-    || Object.entries(member.tags ?? {}).some(([name, value]) => `${name}=${value}`.toLowerCase().includes(text));
+/** Tags must match exactly, and each other word must occur in the name, the address or a tag. A name may itself look like a tag. */
+function search(text) {
+  const {tags, words} = parseTags(text);
+  const contains = (member, word) => [member.name, member.address, ...tagsOf(member).flat()].some((it) => it.toLowerCase().includes(word.toLowerCase()));
+  return store.members.filter((member) => member.name === text.trim() || (hasTags(member, tags) && words.every((word) => contains(member, word))));
+}
+
+function sorted(members, {column, up}) {
+  return members.map((member) => ({member, by: column.by(member)}))
+    .sort((one, other) => (up ? 1 : -1) * (typeof one.by === 'number' ? one.by - other.by : natural.compare(one.by, other.by)))
+    .map(({member}) => member);
 }
 
 export function update() {
-  const found = store.members.filter(matches);
-  showCounts(found);
-  parts.heads.forEach((head) => {
-    const sorted = head.dataset.column === chosen.column;
-    head.setAttribute('aria-sort', sorted ? (chosen.up ? 'ascending' : 'descending') : 'none');
-  });
-  const column = COLUMNS.find(({id}) => id === chosen.column);
-  const members = found.filter((member) => chosen.state === 'all' || member.status === chosen.state)
-    .map((member) => ({member, by: column.by(member)}))
-    .sort((one, other) => (chosen.up ? 1 : -1) * (typeof one.by === 'number' ? one.by - other.by : natural.compare(one.by, other.by)))
-    .map(({member}) => member);
-  const page = pages.page(members);
+  const before = shown;
+  shown = route().member;
+  if (shown !== before) {
+    detailFeed.reset();
+    servicesFeed.reset();
+  }
+  showList();
+  showDetail();
+  if (shown !== before) {
+    followDetail(before);
+  }
+}
+
+/** Moves the focus into details that have opened, and back to the member's row when they have closed. */
+function followDetail(before) {
+  const link = [...parts.body.querySelectorAll('a.name')].find(({textContent}) => textContent === before);
+  focusOn(shown ? parts.detail : link ?? parts.search.node, {preventScroll: false});
+}
+
+function showList() {
+  const found = search(parameter('q'));
+  const status = choice('status', ['all', ...STATES]);
+  const members = sorted(found.filter((member) => status === 'all' || member.status === status), order());
+  const page = parts.pages.page(members);
+  parts.search.sync();
+  showCounts(found, status);
+  showOrder(order());
   list(parts.body, page.map(row));
   parts.empty.hidden = members.length > 0 || !store.cluster;
   parts.empty.textContent = 'No member matches.';
-  const known = new Set(page.flatMap((member) => Object.entries(member.tags ?? {}).map(([name, value]) => `${name}=${value}`)));
+  const known = new Set(page.flatMap((member) => tagsOf(member).map(formatTag)));
   list(parts.known, [...known].sort().slice(0, 50).map((tag) => ({key: tag, version: '', render: () => el('option', {value: tag})})));
-  showDetail();
-  loadDetail();
 }
 
-function showCounts(found) {
+function showOrder({column, up}) {
+  if (parts.sort.value !== column.id) {
+    parts.sort.value = column.id;
+  }
+  parts.heads.forEach((head) => head.setAttribute('aria-sort', head.dataset.column !== column.id ? 'none' : up ? 'ascending' : 'descending'));
+}
+
+function showCounts(found, chosen) {
   const count = (state) => found.filter((member) => state === 'all' || member.status === state).length;
-  const states = ['all', ...STATES.filter((state) => state === 'alive' || state === chosen.state || count(state) > 0)];
-  list(parts.counts, states.map((state) => ({key: state, version: `${count(state)} ${chosen.state === state}`,
-    render: () => el('button', {type: 'button', class: `chip ${state}`, 'aria-pressed': String(chosen.state === state), click: () => {
-      chosen.state = state;
-      pages.reset();
-      update();
-    }}, el('b', {}, count(state)), ` ${state}`)})));
+  const states = ['all', ...STATES.filter((state) => state === 'alive' || state === chosen || count(state) > 0)];
+  list(parts.counts, states.map((state) => ({key: state, version: `${count(state)} ${chosen === state}`,
+    render: () => el('button', {type: 'button', class: `chip ${state}`, 'aria-pressed': String(chosen === state),
+      click: () => setParameter('status', state === 'all' ? '' : state)}, el('b', {}, count(state)), ` ${state}`)})));
 }
 
 function row(member) {
-  const since = `${duration(Date.now() - Date.parse(member.since))} ago`;
+  const since = `${duration(memberTime() - Date.parse(member.since))} ago`;
   const url = consoleOf(member);
-  const left = member.reapAt ? `forgotten in ${duration(Date.parse(member.reapAt) - Date.now(), Math.round)}` : '';
+  const left = member.reapAt ? `forgotten in ${duration(Date.parse(member.reapAt) - memberTime(), Math.round)}` : '';
   const open = member.name === shown;
-  return {key: member.name, version: JSON.stringify([member.status, since, left, member.rttMillis?.toFixed(1), member.address, member.tags, open, url]),
+  return {key: member.name, version: JSON.stringify([member.status, since, left, member.rttMillis?.toFixed(1), member.address, member.tags, open, url, memberHref(null)]),
     render: () => el('tr', {class: open ? 'open' : ''},
       el('th', {scope: 'row', class: 'name'}, memberLink(member.name), member.isSelf && el('span', {class: 'tag'}, 'this member')),
       el('td', {class: 'state'}, badge(member.status)),
@@ -157,35 +157,37 @@ function showDetail() {
     return;
   }
   const events = store.events.filter((event) => event.member === shown && !isMessage(event)).slice(-12).reverse();
-  const own = services.flatMap((service) => service.instances.filter((instance) => instance.member === shown)
+  const protocol = detailFeed.value?.protocol;
+  const own = (servicesFeed.value?.catalog?.services ?? []).flatMap((service) => service.instances.filter((instance) => instance.member === shown)
     .map((instance) => ({...instance, name: service.name})));
   list(parts.detail, [
-    {key: 'head', version: shown + member?.status, render: () => el('header', {}, el('h2', {class: 'name'}, shown),
-      member && badge(member.status), el('a', {href: '#members', class: 'close', 'aria-label': 'Close'}, '\u00d7'))},
-    {key: 'facts', version: JSON.stringify([member, protocol, member && consoleOf(member)]), render: () => facts(member)},
+    {key: 'head', version: memberHref(shown) + member?.status, render: () => el('header', {}, el('h2', {class: 'name'}, shown),
+      member && badge(member.status), el('a', {href: memberHref(null), class: 'close', 'aria-label': 'Close'}, '\u00d7'))},
+    {key: 'facts', version: JSON.stringify([member, protocol, member && consoleOf(member), store.cluster?.self]), render: () => facts(member, protocol)},
     {key: 'services', version: JSON.stringify(own), render: () => el('section', {hidden: own.length === 0}, el('h3', {}, 'Services'),
       el('ul', {class: 'plain'}, own.map((service) => el('li', {}, el('span', {class: 'name'}, service.name), ' ', condition(service), ' ',
         el('span', {class: 'address'}, `${service.address}:${service.port}`)))))},
-    {key: 'events', version: JSON.stringify(events), render: () => el('section', {hidden: !hasHistory()}, el('h3', {}, 'Recent events'),
+    {key: 'events', version: JSON.stringify([events, watchingSince()]), render: () => el('section', {hidden: !hasHistory()}, el('h3', {}, 'Recent events'),
       events.length ? el('ol', {class: 'events'}, eventItems(events, false).map(({render}) => render()))
-        : el('p', {class: 'quiet'}, 'No events recorded for this member.'))},
-    {key: 'actions', version: `${member?.status}`, render: () => actions(member)},
+        : el('p', {class: 'quiet'}, `No events recorded for this member since ${watchingSince()}.`))},
+    {key: 'actions', version: shown + member?.status, render: () => actions(member)},
   ]);
 }
 
-function facts(member) {
+function facts(member, protocol) {
   if (!member) {
-    return el('p', {class: 'quiet'}, store.cluster ? 'This member no longer exists.' : '');
+    return el('p', {class: 'quiet'}, store.cluster ? `${store.cluster.self.name} knows no member with this name. It may have been removed, or have gone before ${watchingSince()}.` : '');
   }
   const self = member.isSelf ? store.cluster.self : null;
   const rows = [['Address', member.address], [`${member.status} since`, dateTime(member.since)],
     ['Round trip', milliseconds(member.rttMillis)], ['Health score', self && `${self.healthScore}${self.healthScore ? '' : ' (healthy)'}`],
+    ['Arrival', self && describeArrival(self.arrival)],
     ['Forgotten at', member.reapAt && dateTime(member.reapAt)], ['Incarnation', protocol?.incarnation],
     ['Lamport time', protocol?.statusTime], ['Protocol', protocol && `gossip ${protocol.gossipVersion}${protocol.serfVersion ? `, Serf ${protocol.serfVersion}` : ''}`],
     ['Metadata', member.metadata], ['Console', consoleOf(member) && consoleLink(consoleOf(member), member.name)]];
   return el('dl', {}, rows.filter(([, value]) => value !== undefined && value !== null && value !== '')
     .map(([label, value]) => el('div', {}, el('dt', {}, label), el('dd', {}, value))),
-    Object.entries(member.tags ?? {}).map(([name, value]) => el('div', {}, el('dt', {}, `Tag ${name}`), el('dd', {}, value))));
+    tagsOf(member).map(([name, value]) => el('div', {}, el('dt', {}, `Tag ${name}`), el('dd', {}, value))));
 }
 
 function actions(member) {
@@ -206,3 +208,10 @@ async function removeMember(name) {
     refreshSoon();
   }
 }
+
+// Escape belongs to an open dialog, and to a search field that it can clear.
+document.addEventListener('keydown', ({key, target}) => {
+  if (key === 'Escape' && shown && parts.detail.isConnected && !document.querySelector('dialog[open]') && !(target.type === 'search' && target.value)) {
+    location.hash = memberHref(null);
+  }
+});

@@ -1,6 +1,8 @@
-import {can, post} from './api.js';
-import {confirmed, el, list, memberLink, notice, pager} from './dom.js';
-import {store} from './store.js';
+import {can, notPermitted, post} from './api.js';
+import {clock, confirmed, count, el, list, memberLink, notice, pager, setText} from './dom.js';
+import {changed, memberTime, onRestart} from './freshness.js';
+import {isPresent, store} from './store.js';
+import {formatTag, hasTags, parseTags, queryTagsProblem, requestTags} from './tags.js';
 import {eventItems} from './timeline.js';
 
 export const title = 'Queries';
@@ -10,50 +12,67 @@ export const serf = true;
 /** Longer than the longest query. */
 const QUERY_MILLIS = 70000;
 const SHOWN = 30;
+const NAME = {required: true, pattern: '.*\\S.*', title: 'A name that is not blank'};
 
 const written = {query: {name: '', payload: '', tags: '', timeout: '2'}, event: {name: '', payload: ''}};
 let parts = null;
 let question = null;
 
+onRestart(() => question = null);
+
 export function show(root) {
   parts = {answers: el('ul', {class: 'answers'}), progress: el('p', {class: 'quiet', role: 'status'}), events: el('ol', {class: 'events'}),
-    none: el('p', {class: 'empty'}, 'No events yet.'), pages: pager(showAnswers)};
+    none: el('p', {class: 'empty'}, 'No events yet.'), pages: pager()};
   root.append(el('div', {class: 'pair-of-cards'},
     el('section', {class: 'card form'}, el('h3', {}, 'Send a query'), can('cluster', 'POST') ? queryForm() : closed(),
       parts.progress, parts.pages.node, parts.answers),
     el('section', {class: 'card form'}, el('h3', {}, 'Publish an event'), can('cluster', 'POST') ? eventForm() : closed(),
       parts.events, parts.none)));
-  showAnswers();
-  update();
 }
 
 function closed() {
-  return el('p', {class: 'quiet'}, 'Not permitted here. management.endpoint.cluster.access=unrestricted allows it.');
+  return el('p', {class: 'quiet'}, notPermitted('cluster'));
 }
 
-function field(form, name, label, attributes = {}) {
-  const input = el('input', {value: written[form][name], autocomplete: 'off', spellcheck: 'false', ...attributes, input: () => { written[form][name] = input.value; }});
+/** Creates a field that keeps its text across views. problemOf(text) explains why the form cannot be sent. */
+function field(form, name, label, attributes = {}, problemOf = () => '') {
+  const keep = () => {
+    written[form][name] = input.value;
+    input.setCustomValidity(problemOf(input.value));
+  };
+  const input = el('input', {value: written[form][name], autocomplete: 'off', spellcheck: 'false', ...attributes, input: keep});
+  keep();
   return el('label', {}, label, input);
 }
 
 function queryForm() {
-  const button = el('button', {class: 'primary'}, 'Ask\u2026');
   return el('form', {submit: async (event) => {
     event.preventDefault();
-    const {name, payload, tags, timeout} = written.query;
-    const receivers = tags.trim() ? `All members with ${tags.trim()}` : 'All members';
-    if (await confirmed({title: `Ask \u201c${name}\u201d?`, text: `${receivers} receive this query, and may act on it.`, action: 'Ask'})) {
-      ask({name, payload, timeout: `${timeout}s`, ack: true, ...(tags.trim() ? {tags: tags.trim()} : {})});
+    const {payload, timeout} = written.query;
+    const name = written.query.name.trim();
+    const {tags} = parseTags(written.query.tags);
+    if (await confirmed({title: `Ask \u201c${name}\u201d?`, text: describeReceivers(tags), action: 'Ask'})) {
+      ask({name, payload, timeout: `${timeout}s`, ack: true, ...(tags.length > 0 && {tags: requestTags(tags)})}, tags);
     }
-  }}, field('query', 'name', 'Name', {required: true, placeholder: 'load'}), field('query', 'payload', 'Payload'),
-  field('query', 'tags', 'Only members with', {placeholder: 'zone=eu-1'}),
-  field('query', 'timeout', 'Seconds to wait', {type: 'number', min: '1', max: '60', required: true}), el('div', {class: 'buttons'}, button));
+  }}, field('query', 'name', 'Name', {...NAME, placeholder: 'load'}), field('query', 'payload', 'Payload'),
+  field('query', 'tags', 'Only members with', {placeholder: 'zone=eu-1'}, queryTagsProblem),
+  field('query', 'timeout', 'Seconds to wait', {type: 'number', min: '1', max: '60', required: true}),
+  el('div', {class: 'buttons'}, el('button', {class: 'primary'}, 'Ask\u2026')));
+}
+
+function describeReceivers(tags) {
+  const live = store.members.filter(isPresent);
+  const matching = live.filter((member) => hasTags(member, tags)).length;
+  const all = count(live.length, 'live member');
+  return tags.length === 0 ? `${all} will receive this query, and may act on it.`
+    : `${matching} of ${all} ${matching === 1 ? 'matches' : 'match'} ${tags.map(formatTag).join(' and ')}. Each member that matches may act on this query.`;
 }
 
 function eventForm() {
   return el('form', {submit: async (event) => {
     event.preventDefault();
-    const {name, payload} = written.event;
+    const {payload} = written.event;
+    const name = written.event.name.trim();
     if (await confirmed({title: `Publish \u201c${name}\u201d?`, text: 'All members receive this event, and may act on it.', action: 'Publish'})) {
       try {
         await post('cluster', '/events', {name, payload});
@@ -62,40 +81,56 @@ function eventForm() {
         notice(error.message, true);
       }
     }
-  }}, field('event', 'name', 'Name', {required: true, placeholder: 'deploy'}), field('event', 'payload', 'Payload'),
+  }}, field('event', 'name', 'Name', {...NAME, placeholder: 'deploy'}), field('event', 'payload', 'Payload'),
   el('div', {class: 'buttons'}, el('button', {class: 'primary'}, 'Publish\u2026')));
 }
 
-async function ask(query) {
-  const own = {name: query.name, open: true, acks: [], answers: [], refusals: {}};
+/** A failed member is expected too, because it may only be frozen or cut off. */
+async function ask(query, tags) {
+  const expected = store.members.filter((member) => member.status !== 'left' && hasTags(member, tags));
+  const own = {name: query.name, askedAt: memberTime(), open: true, expected, acks: [], answers: [], refusals: {}};
   question = own;
-  showAnswers();
+  changed();
   try {
     Object.assign(own, await post('cluster', '/queries', query, QUERY_MILLIS));
   } catch (error) {
     own.problem = error.message;
   }
   own.open = false;
-  showAnswers();
+  changed();
+}
+
+/** Returns the members that did not even acknowledge a query that has ended. */
+function unreached({open, problem, expected, acks, answers, refusals}) {
+  const heard = new Set([...acks, ...answers.map(({from}) => from), ...Object.keys(refusals)]);
+  return open || problem ? [] : expected.filter(({name}) => !heard.has(name));
+}
+
+function progress({name, askedAt, open, acks, answers, problem}, missing) {
+  return problem ?? (open ? `${name}: waiting for answers\u2026`
+    : `${name}: ${answers.length} answered, ${acks.length} received it${missing ? `, ${missing} did not respond` : ''}. Asked at ${clock(askedAt)}.`);
+}
+
+/** Returns a row for each member, as [name, text, class]. Those that were not reached come first. */
+function results({acks, answers, refusals}, missing) {
+  const replied = new Set([...answers.map(({from}) => from), ...Object.keys(refusals)]);
+  return [
+    ...missing.map(({name, status}) => [name, status === 'failed' ? 'did not respond, and had failed before' : 'did not respond', 'text missing']),
+    ...answers.map(({from, payload}) => [from, payload || '(empty)', 'text']),
+    ...Object.entries(refusals).map(([from, reason]) => [from, reason, 'text quiet']),
+    ...acks.filter((from) => !replied.has(from)).map((from) => [from, 'received it and did not answer', 'text quiet']),
+  ];
 }
 
 function showAnswers() {
-  if (!question) {
-    return;
-  }
-  const {name, open, acks, answers, refusals, problem} = question;
-  parts.progress.textContent = problem ?? (open ? `${name}: waiting for answers\u2026` : `${name}: ${answers.length} answered, ${acks.length} received it.`);
-  const answered = new Set(answers.map(({from}) => from));
-  const silent = acks.filter((from) => !refusals[from] && !answered.has(from));
-  list(parts.answers, parts.pages.page([
-    ...answers.map((answer) => ({key: `a${answer.from}`, version: answer.payload, render: () => el('li', {}, memberLink(answer.from),
-      el('span', {class: 'text'}, answer.payload || '(empty)'))})),
-    ...Object.entries(refusals).map(([from, reason]) => ({key: `r${from}`, version: reason, render: () => el('li', {}, memberLink(from), el('span', {class: 'text quiet'}, reason))})),
-    ...silent.map((from) => ({key: `s${from}`, version: '', render: () => el('li', {}, memberLink(from), el('span', {class: 'text quiet'}, 'received it and did not answer'))})),
-  ]));
+  const missing = question ? unreached(question) : [];
+  setText(parts.progress, question ? progress(question, missing.length) : '');
+  list(parts.answers, parts.pages.page(question ? results(question, missing) : []).map(([name, text, style]) => ({key: `${style} ${name}`, version: text,
+    render: () => el('li', {}, memberLink(name), el('span', {class: style}, text))})));
 }
 
 export function update() {
+  showAnswers();
   const events = store.events.filter((event) => event.kind === 'event').slice(-SHOWN).reverse();
   parts.none.hidden = events.length > 0;
   list(parts.events, eventItems(events));

@@ -2,9 +2,9 @@ import {speaksSerf} from './api.js';
 import {chart} from './chart.js';
 import {finding} from './diagnosis.js';
 import {badge, clock, consoleLink, count, el, list, memberLink, PAGE} from './dom.js';
-import {consoleOf, health, losesMessages, viewsThat} from './health.js';
+import {consoleOf, describeArrival, health, losesMessages, viewsThat, watchingSince} from './health.js';
 import {tagPairs, worstFirst} from './members.js';
-import {isMessage, store} from './store.js';
+import {diagnosisFeed, isMessage, overviewFeed, store} from './store.js';
 import {eventItems} from './timeline.js';
 
 export const title = 'Overview';
@@ -20,7 +20,6 @@ let parts = null;
 export function show(root) {
   parts = {verdict: el('div'), tiles: el('div', {class: 'tiles'}), panels: el('div', {class: 'panels'})};
   root.append(el('div', {class: 'stack overview'}, parts.verdict, parts.tiles, parts.panels));
-  update();
 }
 
 /** An item of a list that is created again whenever its arguments change. */
@@ -29,31 +28,33 @@ function item(render, ...values) {
 }
 
 export function update() {
-  list(parts.verdict, [item(verdict, health(), store.cluster?.name, store.cluster?.self.name)]);
+  list(parts.verdict, [item(verdict, health(), store.cluster?.name, store.cluster?.self.name, store.cluster?.self.arrival)]);
   const known = Boolean(store.cluster);
   list(parts.tiles, known ? [members(), store.cluster.quorum && quorum(), speaksSerf() && store.members.length > 1 && agreement(), broadcasts()].filter(Boolean)
     .map((values) => ({...item(tile, values), key: values.label})) : []);
   const deviating = [...viewsThat('differs'), ...viewsThat('silent')];
-  const found = store.diagnosis?.findings ?? [];
+  const found = diagnosisFeed.value?.findings ?? [];
   const events = recent();
-  const jobs = store.cluster?.jobs ?? [];
+  const {jobs = [], maps = [], channels = []} = store.cluster ?? {};
   list(parts.panels, known ? [
     found.length > 0 && item(findings, found),
-    deviating.length > 0 && item(deviations, deviating.slice(0, PAGE), deviating.length, store.overview.agreement.members),
+    deviating.length > 0 && item(deviations, deviating.slice(0, PAGE), deviating.length, overviewFeed.value.agreement.members),
     item(memberList, [...store.members].sort(worstFirst).slice(0, PAGE).map(({name, status, address, tags, isSelf}) => ({name, status, address, tags, isSelf})),
       store.members.length),
-    store.overview?.counts?.length > 1 && item(trend),
+    overviewFeed.value?.counts?.length > 1 && item(trend),
     events.length > 0 && item(changes, events),
     jobs.length > 0 && item(owners, jobs),
+    maps.length > 0 && item(replicatedMaps, maps),
+    channels.length > 0 && item(stateChannels, channels.map(({name, caughtUp}) => ({name, caughtUp}))),
   ].filter(Boolean) : []);
   const plot = parts.panels.querySelector('.plot');
-  plot?.replaceChildren(chart(store.overview.counts, store.overview.now, plot.clientWidth));
+  plot?.replaceChildren(chart(overviewFeed.value.counts, overviewFeed.value.now, plot.clientWidth));
 }
 
-function verdict({level, title: state, reasons}, name, self) {
+function verdict({level, title: state, reasons}, name, self, arrival) {
   return el('section', {class: `card verdict ${level}`, 'aria-label': 'State of the cluster'},
     el('div', {}, el('p', {class: 'state'}, state), el('p', {}, reasons.join(' '))),
-    self && el('p', {class: 'which'}, el('span', {class: 'name'}, name || 'Unnamed cluster'), el('span', {class: 'note'}, `as seen by ${self}`)));
+    self && el('p', {class: 'which'}, el('span', {class: 'name'}, name || 'Unnamed cluster'), el('span', {class: 'note'}, `as seen by ${self}`, arrival && `, which ${describeArrival(arrival)}`)));
 }
 
 function tile({label, level, value, unit, note, href}) {
@@ -65,7 +66,7 @@ function members() {
   const number = (state) => store.members.filter((member) => member.status === state).length;
   const others = ['failed', 'suspect', 'leaving', 'left'].filter(number).map((state) => `${number(state)} ${state}`);
   return {label: 'Members', level: number('failed') || number('suspect') ? 'warning' : 'plain', value: number('alive'),
-    unit: `of ${store.members.length - number('left')} alive`, note: others.join(', ') || 'None failed or suspected', href: '#members'};
+    unit: `of ${store.members.length - number('left')} alive`, note: others.join(', ') || `No failure known; watching since ${watchingSince()}`, href: '#members'};
 }
 
 function quorum() {
@@ -76,23 +77,26 @@ function quorum() {
 
 function agreement() {
   const label = 'Agreement';
-  if (!store.overview?.agreement) {
-    return {label, level: 'plain', value: store.overview?.error ? 'Unknown' : 'Checking', note: store.overview?.error ?? 'Comparing the member lists'};
+  if (overviewFeed.problem || !overviewFeed.value?.agreement) {
+    return {label, level: 'plain', value: overviewFeed.problem ? 'Unknown' : 'Checking', note: overviewFeed.problem ?? 'Comparing the member lists'};
   }
   const [agree, differ, silent, pending, unsupported] = ['agrees', 'differs', 'silent', 'pending', 'unsupported'].map((state) => viewsThat(state).length);
   const failed = store.members.filter(({status}) => status === 'failed').length;
   const notes = [differ && count(differ, 'differs', 'differ'), silent && `${silent} not answering`, pending && `${pending} catching up`,
     unsupported && `${count(unsupported, 'Serf agent')} not compared`, failed && `${failed} failed (not asked)`].filter(Boolean);
-  const {checkedAt} = store.overview.agreement;
-  const age = store.overview.now - Date.parse(checkedAt) / 1000 > FRESH_SECONDS ? `, as of ${clock(checkedAt)}` : '';
+  const {checkedAt} = overviewFeed.value.agreement;
+  const age = overviewFeed.value.now - Date.parse(checkedAt) / 1000 > FRESH_SECONDS ? `, as of ${clock(checkedAt)}` : '';
   return {label, level: differ || silent ? 'warning' : 'plain', value: agree, unit: `of ${agree + differ + silent + pending} agree`,
-    note: (notes.join(', ') || 'Same member list everywhere') + age};
+    note: (notes.join(', ') || 'Same live members; failures are not compared') + age};
+}
+
+function size(bytes) {
+  return bytes < 10000 ? `${bytes} bytes` : `${Math.round(bytes / 1000).toLocaleString('en')} kB`;
 }
 
 function broadcasts() {
   const {depth, bytes, dropped} = store.cluster.broadcastQueue;
-  const size = bytes < 10000 ? `${bytes} bytes` : `${Math.round(bytes / 1000).toLocaleString('en')} kB`;
-  const notes = [depth > 0 && size, dropped > 0 && `${dropped.toLocaleString('en')} dropped since startup`].filter(Boolean);
+  const notes = [depth > 0 && size(bytes), dropped > 0 && `${dropped.toLocaleString('en')} dropped since startup`].filter(Boolean);
   return {label: 'Broadcast queue', level: losesMessages() ? 'warning' : 'plain', value: depth.toLocaleString('en'), unit: 'queued',
     note: notes.join(', ') || 'Nothing waits to be sent'};
 }
@@ -151,4 +155,20 @@ function owners(jobs) {
   const ownerlessFirst = [...jobs].sort((one, other) => Boolean(one.owner) - Boolean(other.owner));
   return panel('Jobs', null,
     rows('Jobs', ['Name', 'Owner'], ownerlessFirst.map(({key, owner}) => [key, owner ? memberLink(owner) : badge('warning', 'no owner')])));
+}
+
+function caughtUpBadge(caughtUp) {
+  return caughtUp ? badge('alive', 'caught up') : badge('warning', 'catching up');
+}
+
+function replicatedMaps(maps) {
+  return panel('Maps', null, rows('Maps', ['Name', 'State', 'Size'], maps.map(({name, caughtUp, entries, bytes, maxBytes, undecodable, refused}) => {
+    const losses = [undecodable > 0 && `${undecodable} undecodable`, refused > 0 && `${refused} refused`].filter(Boolean).join(', ');
+    return [name, el('span', {}, caughtUpBadge(caughtUp), losses && el('span', {class: 'note'}, losses)),
+      el('span', {}, count(entries, 'entry', 'entries'), el('span', {class: 'note'}, `${size(bytes)} of ${size(maxBytes)}`))];
+  })));
+}
+
+function stateChannels(channels) {
+  return panel('State channels', null, rows('State channels', ['Name', 'State'], channels.map(({name, caughtUp}) => [name, caughtUpBadge(caughtUp)])));
 }

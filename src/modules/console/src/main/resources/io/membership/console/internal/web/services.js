@@ -1,10 +1,12 @@
 import {can, get, post} from './api.js';
 import {badge, confirmed, el, list, memberLink, notice, pager} from './dom.js';
+import {Feed} from './freshness.js';
+import {route} from './route.js';
 import {paced, store} from './store.js';
 
 export const title = 'Services';
 export const needs = ['clusterservices'];
-export const optional = true;
+export const module = 'membership-discovery';
 
 const ASK_MILLIS = 4000;
 
@@ -13,31 +15,29 @@ const REASON = '_reason';
 const MAINTENANCE = 'maintenance';
 
 let parts = null;
-let asked = 0;
-let local = [];
-let services = [];
+
+/** The details of a member list its services too. */
+export const servicesFeed = new Feed({wanted: () => can('clusterservices') && (route().view === 'services' || route().member !== null),
+  isDue: (waited) => waited >= paced(ASK_MILLIS), load: () => get('clusterservices'), keep: ({catalog}) => sortFailingFirst(catalog?.services ?? [])});
+export const feeds = [servicesFeed];
 
 export function show(root) {
   parts = {stale: el('p', {class: 'hint', hidden: true}, 'This member cannot reach some others, so it may show an old state.'),
-    services: el('div', {class: 'stack'}), empty: el('p', {class: 'card empty', hidden: true}), pages: pager(draw)};
+    services: el('div', {class: 'stack'}), empty: el('p', {class: 'card empty', hidden: true}, 'No member runs a service.'), pages: pager()};
   root.append(parts.stale, parts.pages.node, parts.services, parts.empty);
-  asked = 0;
-  services = [];
-  update();
+  servicesFeed.reset();
 }
 
-export async function update() {
-  if (Date.now() - asked >= paced(ASK_MILLIS)) {
-    asked = Date.now();
-    const answer = await get('clusterservices').catch((error) => ({error: error.message}));
-    services = (answer.catalog?.services ?? []).sort((one, other) => passingShare(one) - passingShare(other));
-    services.forEach(({instances}) => instances.sort(failingFirst));
-    local = answer.local?.services ?? [];
-    parts.stale.hidden = !answer.catalog?.stale;
-    parts.empty.textContent = answer.error ?? 'No member runs a service.';
-    parts.empty.hidden = services.length > 0;
-  }
-  draw();
+export function update() {
+  const {services = [], stale = false} = servicesFeed.value?.catalog ?? {};
+  parts.stale.hidden = !stale;
+  parts.empty.hidden = !servicesFeed.value || services.length > 0;
+  draw(services);
+}
+
+function sortFailingFirst(services) {
+  services.sort((one, other) => passingShare(one) - passingShare(other));
+  services.forEach(({instances}) => instances.sort(failingFirst));
 }
 
 function isPassing({status}) {
@@ -53,7 +53,7 @@ function failingFirst(one, other) {
 }
 
 /** The local instances are on the first page, because only they can be changed here. Failing instances come next. */
-function draw() {
+function draw(services) {
   const self = store.cluster?.self.name;
   const page = new Set(parts.pages.page(services.flatMap(({instances}) => instances)
     .sort((one, other) => (other.member === self) - (one.member === self) || failingFirst(one, other))));
@@ -84,7 +84,7 @@ export function condition(instance) {
 
 /** Returns whether a local instance is held back by a maintenance of the 'member' or of the 'service'. Its reason does not tell. */
 function scopeOf({member, id}) {
-  const checks = member === store.cluster?.self.name ? local.find((service) => service.id === id)?.checks : null;
+  const checks = member === store.cluster?.self.name ? servicesFeed.value.local?.services.find((service) => service.id === id)?.checks : null;
   const has = (name) => checks?.some((check) => check.id === name);
   return has('_node_maintenance') ? 'member' : has(`_service_maintenance:${id}`) ? 'service' : null;
 }
@@ -105,8 +105,8 @@ function row(instance) {
     el('td', {class: 'address'}, `${instance.address}:${instance.port}`),
     el('td', {}, instance.tags.join(', ')),
     el('td', {class: 'actions'}, own && can('clusterservices', 'POST') && (scope
-      ? el('button', {type: 'button', click: () => end(scope === 'service' ? instance.id : undefined)}, scope === 'service' ? 'End maintenance' : 'End member maintenance')
-      : el('button', {type: 'button', click: () => begin(instance)}, 'Maintenance\u2026'))));
+      ? el('button', {type: 'button', 'data-focus': instance.id, click: () => end(scope === 'service' ? instance.id : undefined)}, scope === 'service' ? 'End maintenance' : 'End member maintenance')
+      : el('button', {type: 'button', 'data-focus': instance.id, click: () => begin(instance)}, 'Maintenance\u2026'))));
 }
 
 /** Each member takes only its own services out of rotation. */
@@ -133,6 +133,5 @@ async function change(operation, done) {
   } catch (error) {
     notice(error.message, true);
   }
-  asked = 0;
-  update();
+  servicesFeed.refresh();
 }

@@ -1,6 +1,7 @@
 // Client-side cluster state. Server-sent events update it immediately. The member list is reloaded after changes, less often the longer it is.
 
 import {can, get, hasHistory, history, overview} from './api.js';
+import {changed, Feed, onRestart} from './freshness.js';
 
 /** Events of each kind, as on the server, so that frequent ones cannot evict rare ones. */
 const KEPT = 1000;
@@ -8,22 +9,20 @@ const SLOW_MILLIS = 5000;
 const FAST_MILLIS = 2000;
 const SOON_MILLIS = 200;
 const RECONNECT_MILLIS = 5000;
-const DIAGNOSIS_MILLIS = 15000;
+const SURVEY_MILLIS = 15000;
 
 /** Milliseconds per member between two requests or drawings. The work grows with the cluster, so its share of the time stays the same. */
 export const PACE = {drawing: 0.1, summary: 1, list: 6, unchanged: 60};
 
 /** The status of a member after each kind of event. */
-const STATUS_AFTER = {joined: 'alive', recovered: 'alive', suspected: 'suspect', leaving: 'leaving', left: 'left', failed: 'failed'};
+const STATUS_AFTER = {joined: 'alive', recovered: 'alive', suspected: 'suspect', leaving: 'leaving', left: 'left', removed: 'left', failed: 'failed'};
 
-/** The members are sorted by name. The diagnosis is undefined until it has been loaded, and null if its endpoint is closed. */
-export const store = {cluster: null, members: [], events: [], live: false, problem: null, overview: null, consoles: new Map(),
-  diagnosis: undefined, lossAt: 0, kinds: new Map()};
+/** The members are sorted by name. */
+export const store = {cluster: null, members: [], events: [], live: false, consoles: new Map(), lossAt: 0, kinds: new Map()};
 
 export const natural = new Intl.Collator('en', {numeric: true});
 
 const byNaturalName = (one, other) => natural.compare(one.name, other.name);
-const listeners = new Set();
 let byName = new Map();
 let shown = true;
 let source = null;
@@ -32,12 +31,35 @@ let reconnection = 0;
 /** The time of the latest change in the loaded list, by the server's clock. Older events are history. */
 let newest = 0;
 
-/** The events that have arrived since the running request began, or null if none is running. */
-let meanwhile = null;
+/** The events that have arrived since the latest request for the members began. */
+let meanwhile = [];
 let outdated = true;
 let urgent = true;
 let listedAt = 0;
-let askedAt = 0;
+
+/** When the latest event about the members or their keys arrived. */
+let changedAt = 0;
+
+/** Round-trip times, the quorum and the queues change without an event, so a quiet cluster is polled too. */
+export const clusterFeed = new Feed({wanted: () => can('cluster'), isDue: (waited) => isListDue() || waited >= paced(SLOW_MILLIS, PACE.summary),
+  load: loadCluster, keep: keepCluster});
+
+export const overviewFeed = new Feed({wanted: () => can('cluster'), load: overview,
+  isDue: (waited) => waited >= paced(FAST_MILLIS, overviewFeed.value?.agreement ? PACE.list : PACE.summary),
+  keep: ({agreement}) => store.consoles = new Map(agreement?.views.map((view) => [view.name, view.console]))});
+
+export const diagnosisFeed = survey('clusterdiagnosis');
+
+/** Creates the feed of an endpoint that contacts other members. It is polled rarely, and sooner after a change in the cluster. */
+export function survey(endpoint, {wanted = () => true, hurried = () => false} = {}) {
+  let begunAt = 0;
+  return new Feed({wanted: () => can(endpoint) && wanted(), patience: SURVEY_MILLIS,
+    isDue: (waited) => waited >= paced(hurried() ? FAST_MILLIS : changedAt > begunAt ? SLOW_MILLIS : SURVEY_MILLIS),
+    load: () => {
+      begunAt = Date.now();
+      return get(endpoint);
+    }});
+}
 
 /** Returns an interval, extended according to the size of the cluster. */
 export function paced(millis, perMember = PACE.list) {
@@ -54,43 +76,19 @@ export function isMessage(event) {
   return event.kind === 'event' || event.kind === 'query';
 }
 
-/** Calls a listener after each change. */
-export function onChange(listener) {
-  listeners.add(listener);
+/** Returns whether a member is running, as far as this one knows. */
+export function isPresent(member) {
+  return ['alive', 'suspect', 'leaving'].includes(member.status);
 }
 
-function changed() {
+function sortMembers() {
   store.members = [...byName.values()].sort(byNaturalName);
-  listeners.forEach((listener) => listener());
-}
-
-/** Starts loading the cluster. */
-export function start() {
-  refreshIfDue();
-  setInterval(refreshIfDue, SOON_MILLIS);
-  listen();
-  document.addEventListener('visibilitychange', listen);
-  poll(() => paced(FAST_MILLIS, store.overview?.agreement ? PACE.list : PACE.summary), can('cluster'), overview, (answer) => {
-    store.overview = answer;
-    store.consoles = new Map(answer?.agreement?.views.map((view) => [view.name, view.console]));
-  });
-  poll(() => DIAGNOSIS_MILLIS, can('clusterdiagnosis'), () => get('clusterdiagnosis'), (answer) => store.diagnosis = answer);
-}
-
-/** Loads something repeatedly. These requests cause traffic in the cluster, so a hidden page pauses them. */
-async function poll(millis, permitted, load, keep) {
-  const answer = permitted ? await load().catch((error) => ({error: error.message})) : null;
-  keep(answer);
-  if (permitted) {
-    changed();
-    const again = () => document.hidden ? document.addEventListener('visibilitychange', again, {once: true}) : poll(millis, true, load, keep);
-    setTimeout(again, millis());
-  }
 }
 
 /** Reloads the members immediately, after a user operation. */
 export function refreshSoon() {
   urgent = true;
+  clusterFeed.refresh();
 }
 
 /** Coalesces a burst of events into one drawing. */
@@ -99,50 +97,41 @@ function showSoon() {
     shown = false;
     setTimeout(() => requestAnimationFrame(() => {
       shown = true;
+      sortMembers();
       changed();
     }), paced(SOON_MILLIS, PACE.drawing));
   }
 }
 
-/** Round-trip times, the quorum and the queues change without an event, so a quiet cluster is polled too. */
-function refreshIfDue() {
-  if (meanwhile || (document.hidden && !urgent)) {
-    return;
-  }
-  const listMillis = !store.live ? pollingMillis() : outdated ? paced(SOON_MILLIS) : paced(SLOW_MILLIS, PACE.unchanged);
-  const summaryDue = Date.now() - askedAt >= paced(store.problem ? FAST_MILLIS : SLOW_MILLIS, PACE.summary);
-  const listDue = urgent || (store.problem ? summaryDue : Date.now() - listedAt >= listMillis);
-  if (listDue || summaryDue) {
-    refresh(listDue);
-  }
+function isListDue() {
+  const millis = !store.live ? pollingMillis() : outdated ? paced(SOON_MILLIS) : paced(SLOW_MILLIS, PACE.unchanged);
+  return urgent || Math.abs(Date.now() - listedAt) >= millis;
 }
 
-async function refresh(withMembers) {
+async function loadCluster() {
+  if (!isListDue()) {
+    // The endpoint always lists members, so a summary asks for the rarest status.
+    return {...await get('cluster', '', {status: 'leaving'}), members: null};
+  }
   meanwhile = [];
   urgent = false;
-  outdated &&= !withMembers;
-  try {
-    // The endpoint always lists members, so a summary asks for the rarest status.
-    const {members, counts, ...summary} = await get('cluster', '', withMembers ? {} : {status: 'leaving'});
-    if (store.cluster && summary.broadcastQueue.dropped > store.cluster.broadcastQueue.dropped) {
-      store.lossAt = Date.now();
-    }
-    store.cluster = summary;
-    store.problem = null;
-    if (withMembers) {
-      // The library's own tags would come first in every row, and mean nothing to an operator.
-      members.forEach(({tags}) => ['_cache', '_jobs'].forEach((name) => delete tags?.[name]));
-      byName = new Map(members.sort(byNaturalName).map((member) => [member.name, {...member, isSelf: member.name === summary.self.name}]));
-      newest = members.reduce((latest, {since}) => Math.max(latest, Date.parse(since)), 0);
-      meanwhile.forEach(apply);
-      listedAt = Date.now();
-    }
-  } catch (error) {
-    store.problem = error.message;
+  outdated = false;
+  listedAt = 0;
+  return get('cluster');
+}
+
+function keepCluster({members, counts, ...summary}) {
+  if (store.cluster && summary.broadcastQueue.dropped > store.cluster.broadcastQueue.dropped) {
+    store.lossAt = Date.now();
   }
-  askedAt = Date.now();
-  meanwhile = null;
-  changed();
+  store.cluster = summary;
+  if (members) {
+    byName = new Map(members.sort(byNaturalName).map((member) => [member.name, {...member, isSelf: member.name === summary.self.name}]));
+    newest = members.reduce((latest, {since}) => Math.max(latest, Date.parse(since)), 0);
+    meanwhile.forEach(apply);
+    listedAt = Date.now();
+    sortMembers();
+  }
 }
 
 /** Shows a change of status ahead of the next reload, which adds what an event lacks, such as the tags. */
@@ -185,7 +174,10 @@ function listen() {
     }
     if (!isMessage(event)) {
       outdated = true;
-      meanwhile?.push(event);
+      changedAt = Date.now();
+      if (clusterFeed.loading) {
+        meanwhile.push(event);
+      }
       apply(event);
     }
     showSoon();
@@ -198,3 +190,11 @@ function listen() {
     }
   });
 }
+
+onRestart(() => {
+  Object.assign(store, {cluster: null, members: [], events: [], consoles: new Map(), lossAt: 0, kinds: new Map()});
+  byName = new Map();
+  urgent = true;
+  listen();
+});
+document.addEventListener('visibilitychange', listen);

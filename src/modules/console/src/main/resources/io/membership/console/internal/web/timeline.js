@@ -1,4 +1,6 @@
-import {clock, el, list, memberLink} from './dom.js';
+import {clock, el, list, memberLink, searchField} from './dom.js';
+import {watchingSince} from './health.js';
+import {choice, parameter, setParameter} from './route.js';
 import {store} from './store.js';
 
 export const title = 'Timeline';
@@ -14,6 +16,7 @@ const KINDS = {
   leaving: ['info', 'member events', 'began to shut down'],
   left: ['left', 'member events', 'left'],
   failed: ['failed', 'member events', 'failed'],
+  removed: ['left', 'member events', 'was removed after it had failed'],
   forgotten: ['left', 'member events', 'was forgotten'],
   suspected: ['suspect', 'suspicion events', 'did not answer and is suspected'],
   recovered: ['alive', 'suspicion events', 'answers again'],
@@ -28,19 +31,33 @@ const KINDS = {
 const GROUPS = ['all', 'member events', 'suspicion events', 'messages', 'cluster events'];
 const SELF_EXPLAINING = ['key', 'stalled'];
 
-const chosen = {group: 'all', text: ''};
 let parts = null;
 
 function group(event) {
   return KINDS[event.kind]?.[1] ?? 'cluster events';
 }
 
+function describe(event, named = true) {
+  return event.kind === 'query' && event.member && named ? `was asked by ${event.member}` : KINDS[event.kind]?.[2] ?? event.kind;
+}
+
+/** Formatting a time is slow, and a search reads thousands of events at each update. */
+const searchTexts = new WeakMap();
+
+/** Returns what the list shows of an event, and its kind. */
+function searchText(event) {
+  if (!searchTexts.has(event)) {
+    searchTexts.set(event, [clock(event.time), event.name ?? event.member, describe(event), event.text, event.kind].join(' ').toLowerCase());
+  }
+  return searchTexts.get(event);
+}
+
 /** Creates the items of a list of events. */
 export function eventItems(events, named = true) {
   return events.map((event) => ({key: event.id, version: '', render: () => {
-    const [mark, , words] = KINDS[event.kind] ?? ['info', '', event.kind];
+    const mark = KINDS[event.kind]?.[0] ?? 'info';
     const subject = event.name ? el('span', {class: 'name'}, event.name) : named && event.member && memberLink(event.member);
-    const text = event.kind === 'query' && event.member && named ? `was asked by ${event.member}` : words;
+    const text = describe(event, named);
     return el('li', {}, el('time', {datetime: event.time}, clock(event.time)), el('span', {class: `mark ${mark}`, 'aria-hidden': 'true'}),
       el('span', {class: 'what'}, subject, ' ', named || event.name ? text : text.charAt(0).toUpperCase() + text.slice(1),
         event.text && !SELF_EXPLAINING.includes(event.kind) && el('span', {class: 'text'}, event.text)));
@@ -48,26 +65,22 @@ export function eventItems(events, named = true) {
 }
 
 export function show(root) {
-  const search = el('input', {type: 'search', value: chosen.text, 'aria-label': 'Search events', placeholder: 'Member, event or text', input: () => {
-    chosen.text = search.value;
-    update();
-  }});
-  parts = {groups: el('div', {class: 'chips', role: 'group', 'aria-label': 'Filter by kind'}), events: el('ol', {class: 'events'}), rest: el('p', {class: 'empty'})};
-  root.append(el('div', {class: 'toolbar'}, search, parts.groups), el('div', {class: 'card'}, parts.events, parts.rest));
-  update();
+  parts = {search: searchField({'aria-label': 'Search events', placeholder: 'Member, event or text'}),
+    groups: el('div', {class: 'chips', role: 'group', 'aria-label': 'Filter by kind'}), events: el('ol', {class: 'events'}), rest: el('p', {class: 'empty'})};
+  root.append(el('div', {class: 'toolbar'}, parts.search.node, parts.groups), el('div', {class: 'card'}, parts.events, parts.rest));
 }
 
 export function update() {
-  const text = chosen.text.trim().toLowerCase();
-  const found = store.events.filter((event) => [event.member, event.name, event.text, event.kind].some((it) => it?.toLowerCase().includes(text)));
-  const count = (name) => found.filter((event) => name === 'all' || group(event) === name).length;
-  list(parts.groups, GROUPS.map((name) => ({key: name, version: `${count(name)} ${name === chosen.group}`,
-    render: () => el('button', {type: 'button', class: 'chip', 'aria-pressed': String(name === chosen.group), click: () => {
-      chosen.group = name;
-      update();
-    }}, el('b', {}, count(name)), ` ${name}`)})));
-  const events = found.filter((event) => chosen.group === 'all' || group(event) === chosen.group).reverse();
+  const words = parameter('q').toLowerCase().match(/\S+/g) ?? [];
+  const chosen = choice('group', GROUPS);
+  const found = store.events.filter((event) => words.every((word) => searchText(event).includes(word)));
+  const inGroup = (name) => found.filter((event) => name === 'all' || group(event) === name);
+  parts.search.sync();
+  list(parts.groups, GROUPS.map((name) => ({key: name, version: `${inGroup(name).length} ${name === chosen}`,
+    render: () => el('button', {type: 'button', class: 'chip', 'aria-pressed': String(name === chosen),
+      click: () => setParameter('group', name === 'all' ? '' : name)}, el('b', {}, inGroup(name).length), ` ${name}`)})));
+  const events = inGroup(chosen).reverse();
   list(parts.events, eventItems(events.slice(0, SHOWN)));
-  parts.rest.hidden = events.length > 0 && events.length <= SHOWN;
-  parts.rest.textContent = events.length ? `${events.length - SHOWN} older events. Search to see them.` : 'No events.';
+  parts.rest.textContent = events.length > SHOWN ? `${events.length - SHOWN} older events. Search to see them.`
+    : `${events.length ? '' : 'No events. '}This member has been watching since ${watchingSince()}.`;
 }

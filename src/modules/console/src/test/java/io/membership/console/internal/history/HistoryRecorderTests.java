@@ -28,6 +28,25 @@ class HistoryRecorderTests {
 	}
 
 	@Test
+	void theRemovalOfAFailedMemberIsNotRecordedAsALeave() {
+		SimulatedCluster world = SimulatedCluster.of(3).start();
+		SimulatedMember member = world.members().get(0);
+		SimulatedMember crashed = world.members().get(1);
+		SimulatedMember stopped = world.members().get(2);
+		ClusterHistory history = new ClusterHistory();
+		HistoryRecorder recorder = new HistoryRecorder(history, new LocalNode(member.cluster()), member.cluster());
+		stopped.stop();
+		crashed.crash();
+		world.advance(Duration.ofMinutes(2));
+		world.await(member.cluster().forceLeave(crashed.name(), true));
+		world.advance(Duration.ofSeconds(10));
+		recorder.close();
+		assertThat(history.entriesAfter(0)).map((entry) -> entry.member() + " " + entry.kind())
+			.contains(stopped.name() + " left", crashed.name() + " removed")
+			.doesNotContain(crashed.name() + " left");
+	}
+
+	@Test
 	void aPayloadThatLooksLikeASecretIsMasked() {
 		SimulatedCluster world = SimulatedCluster.of(1).start();
 		SimulatedMember member = world.members().get(0);

@@ -66,7 +66,7 @@ class ConsolePageTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "420, 5, light", "420, 200, dark", "1280, 5, dark", "1280, 200, light" })
+	@CsvSource({ "390, 5, light", "390, 200, dark", "1280, 5, dark", "1280, 200, light" })
 	void everythingFitsIntoTheWindow(int width, int members, String colorScheme) throws IOException {
 		this.stub.showMembers(members);
 		this.stub.deviations.putAll(Map.of("shop-2", "differs", "shop-4", "silent"));

@@ -9,9 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -50,18 +52,22 @@ final class ConsoleStub implements AutoCloseable {
 
 	private static final String BASE = "/actuator/";
 
+	private static final String FINDING = """
+			{"problem": "The seed 10.20.0.9:7946 does not answer by UDP.",
+				"action": "Open UDP port 7946 in both directions.", "at": "2026-12-01T10:00:00Z"}""";
+
 	private final ConsoleFiles files = new ConsoleFiles();
 
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
 	private final HttpServer server;
 
-	final ClusterHistory history = new ClusterHistory();
+	volatile ClusterHistory history = new ClusterHistory();
 
 	/** Requests that would have changed the cluster. */
 	final List<String> changes = new CopyOnWriteArrayList<>();
 
-	final Map<String, EndpointDescriptor> endpoints = new TreeMap<>();
+	final Map<String, EndpointDescriptor> endpoints = new ConcurrentHashMap<>();
 
 	/** Why the first instance of each service is out of rotation, if it is. */
 	volatile String reason = "";
@@ -91,6 +97,24 @@ final class ConsoleStub implements AutoCloseable {
 
 	/** The URL that every member reports for its console. */
 	volatile String console = "http://10.20.0.3:8080/actuator/clusterconsole/";
+
+	volatile boolean serf = true;
+
+	volatile String arrival = "found";
+
+	/** How far the member's clock is ahead of the browser's. */
+	volatile Duration clockOffset = Duration.ZERO;
+
+	/** The member that a query does not reach. */
+	volatile String unreachable = "";
+
+	/** The sections that other modules add to the {@code cluster} endpoint. */
+	final Map<String, Object> sections = new ConcurrentHashMap<>();
+
+	/** Requests wait for this, as they do for a frozen process. */
+	volatile CompletableFuture<Boolean> running = CompletableFuture.completedFuture(true);
+
+	private volatile Instant startedAt = Instant.now();
 
 	private volatile List<MemberDescriptor> members = List.of();
 
@@ -131,6 +155,14 @@ final class ConsoleStub implements AutoCloseable {
 		}
 	}
 
+	/** Begins another run, which knows only the given number of members. */
+	void restart(int count) {
+		this.history = new ClusterHistory();
+		this.members = List.of();
+		showMembers(count);
+		this.startedAt = Instant.now();
+	}
+
 	static MemberDescriptor member(String name, String status, boolean suspect, int number) {
 		boolean failed = status.equals("failed");
 		String address = (number % 5 == 2) ? "[2001:db8:1234:5678:9abc:def0:1234:5678]:7946"
@@ -152,13 +184,20 @@ final class ConsoleStub implements AutoCloseable {
 
 	@Override
 	public void close() {
+		this.running.complete(true);
 		this.server.stop(0);
 		this.threads.shutdownNow();
 	}
 
 	private void handle(HttpExchange exchange) throws IOException {
 		String path = exchange.getRequestURI().getPath().substring(BASE.length());
-		if (!exchange.getRequestMethod().equals("GET")) {
+		this.running.join();
+		EndpointDescriptor endpoint = this.endpoints.get(path.split("/")[0]);
+		if (endpoint != null && !endpoint.methods().contains(exchange.getRequestMethod())) {
+			exchange.sendResponseHeaders(405, -1);
+			exchange.close();
+		}
+		else if (!exchange.getRequestMethod().equals("GET")) {
 			this.changes.add(exchange.getRequestMethod() + " " + path + " " + exchange.getRequestURI().getQuery() + " "
 					+ new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
 			send(exchange, ConsoleFile.of("application/json", "no-store",
@@ -186,10 +225,11 @@ final class ConsoleStub implements AutoCloseable {
 	private Object answer(String path) {
 		List<MemberDescriptor> all = this.members;
 		return switch (path) {
-			case "clusterconsole" -> new ConsoleDescriptor("clusterconsole", true, this.endpoints);
-			case "cluster" -> new ClusterDescriptor("shop-production",
-					new Self(SELF, "10.20.0.2:7946", "alive", "found", 0), new Counts(all.size(), 0, 0, 0, 0),
-					this.queue, all, this.jobsModule ? Map.of("quorum", quorum(all), "jobs", jobs(all)) : Map.of());
+			case "clusterconsole" -> new ConsoleDescriptor("clusterconsole", this.serf, new TreeMap<>(this.endpoints),
+					this.startedAt.toString(), Instant.now().plus(this.clockOffset).toString());
+			case "cluster" ->
+				new ClusterDescriptor("shop-production", new Self(SELF, "10.20.0.2:7946", "alive", this.arrival, 0),
+						new Counts(all.size(), 0, 0, 0, 0), this.queue, all, sections(all));
 			case "clusterconsole/overview" -> overview(all);
 			case "clusterkeys" -> this.encrypted
 					? new Keys(all.size(), all.size() - 1, 0, null,
@@ -207,24 +247,36 @@ final class ConsoleStub implements AutoCloseable {
 			case "clusterservices/catalog" ->
 				Map.of("stale", false, "services", List.of(service("shop", all), service("stock", this.stockIsDown
 						? List.of(member("shop-2", "failed", false, 2)) : all.subList(0, all.size() / 2))));
-			case "clusterdiagnosis" -> !this.findings ? Map.of("findings", List.of()) : JsonMapper.shared().readTree("""
-					{"findings": [{"problem": "The seed 10.20.0.9:7946 does not answer by UDP.",
-						"action": "Open UDP port 7946 in both directions.", "at": "2026-12-01T10:00:00Z"}],
-					"self": {"name": "shop-1", "bound": "0.0.0.0:7946", "advertised": "10.20.0.2:7946",
-						"reason": "the address of the interface eth0", "members": 3},
-					"seeds": [{"seed": "shop.example.org", "targets": [
-						{"address": "10.20.0.3:7946", "isSelf": false, "udp": {"roundTrip": "PT0.0012S"},
-							"tcp": {"roundTrip": "PT0.0031S"}},
-						{"address": "10.20.0.9:7946", "isSelf": false, "udp": {"error": "no answer within 2 s"},
-							"tcp": {"roundTrip": "PT0.0044S"}}]}],
-					"providers": [], "refusals": [{"reason": "DECRYPT", "count": 7, "peers": ["10.20.9.9"]}],
-					"condition": {"clock": "2026-12-01T10:00:00Z", "healthScore": 0, "stalls": 0},
-					"fingerprints": {"keys": ["5f3a9c01"], "clusterName": null}}
-					""");
-			case "cluster/queries" -> new QueryResultDescriptor(all.stream().map(MemberDescriptor::name).toList(),
+			case "clusterdiagnosis" -> JsonMapper.shared()
+				.readTree(
+						"""
+								{"findings": [%s],
+								"self": {"name": "shop-1", "arrival": "found", "bound": "0.0.0.0:7946", "advertised": "10.20.0.2:7946",
+									"reason": "the address of the interface eth0", "members": 3},
+								"seeds": [{"seed": "shop.example.org", "targets": [
+									{"address": "10.20.0.3:7946", "isSelf": false, "udp": {"roundTrip": "PT0.0012S"},
+										"tcp": {"roundTrip": "PT0.0031S"}},
+									{"address": "10.20.0.9:7946", "isSelf": false, "udp": {"error": "no answer within 2 s"},
+										"tcp": {"roundTrip": "PT0.0044S"}}]}],
+								"providers": [], "refusals": [{"reason": "DECRYPT", "count": 7, "peers": ["10.20.9.9", %s]}],
+								"condition": {"clock": "2026-12-01T10:00:00Z", "healthScore": 0, "stalls": 0},
+								"fingerprints": {"keys": ["5f3a9c01"], "clusterName": null}}
+								"""
+							.formatted(this.findings ? FINDING : "",
+									JsonMapper.shared().writeValueAsString(all.get(all.size() - 1).name())));
+			case "cluster/queries" -> new QueryResultDescriptor(
+					all.stream().map(MemberDescriptor::name).filter((name) -> !name.equals(this.unreachable)).toList(),
 					List.of(new Answer(SELF, "0.4", "text")), Map.of());
 			default -> Map.of();
 		};
+	}
+
+	private Map<String, Object> sections(List<MemberDescriptor> all) {
+		Map<String, Object> result = new HashMap<>(this.sections);
+		if (this.jobsModule) {
+			result.putAll(Map.of("quorum", quorum(all), "jobs", jobs(all)));
+		}
+		return result;
 	}
 
 	private static QuorumDescriptor quorum(List<MemberDescriptor> all) {

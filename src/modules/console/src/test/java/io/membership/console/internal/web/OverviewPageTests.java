@@ -3,6 +3,7 @@ package io.membership.console.internal.web;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
@@ -81,8 +82,8 @@ class OverviewPageTests {
 		this.stub.jobsModule = false;
 		this.stub.findings = false;
 		try (BrowserTab page = open("")) {
-			awaitText(page, ".verdict.passing", "No member has failed.");
-			awaitText(page, "main", "5 of 5 alive");
+			awaitText(page, ".verdict.passing", "No member is known to have failed.", "has been watching since");
+			awaitText(page, "main", "5 of 5 alive", "Same live members; failures are not compared");
 			assertThat(page.evaluate("/quorum|jobs|findings/i.test(document.querySelector('main').textContent)")
 				.asBoolean()).isFalse();
 		}
@@ -120,6 +121,22 @@ class OverviewPageTests {
 			this.stub.history.add("updated", "shop-2", null, null);
 			awaitText(page, ".tile.warning", "11,133 queued", "450 kB, 20 dropped");
 			awaitText(page, ".verdict.warning", "Messages were lost");
+		}
+	}
+
+	@Test
+	void theArrivalTheMapsAndTheChannelsAreShown() throws IOException {
+		show(3, 3);
+		this.stub.arrival = "fetching";
+		this.stub.sections.put("maps", List.of(Map.of("name", "prices", "caughtUp", true, "entries", 120, "bytes",
+				48_000, "maxBytes", 8_000_000, "undecodable", 0, "refused", 2)));
+		this.stub.sections.put("channels", List.of(Map.of("name", "sessions", "caughtUp", false)));
+		try (BrowserTab page = open("")) {
+			awaitText(page, ".verdict.warning", "Joining", "is still fetching the state");
+			awaitText(page, "[aria-label=Maps]", "prices", "caught up", "120 entries", "48 kB of 8,000 kB",
+					"2 refused");
+			awaitText(page, "[aria-label^=State][class~=table]", "sessions", "catching up");
+			screenshot(page, "maps.png");
 		}
 	}
 

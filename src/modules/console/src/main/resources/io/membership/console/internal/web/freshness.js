@@ -1,0 +1,174 @@
+// Decides whether the data on the page is current. A heartbeat detects a silent or restarted member, and all polled data comes from feeds.
+
+import {connect} from './api.js';
+
+const TICK_MILLIS = 200;
+
+/** A silent member is reported after the sum of these two at the latest. */
+const HEARTBEAT_MILLIS = 2000;
+const HEARTBEAT_PATIENCE_MILLIS = 2500;
+
+const PATIENCE_MILLIS = 4000;
+const RETRY_MILLIS = 2000;
+
+/** The member that serves the page: when its run began, and why it cannot be reached, if so. */
+export const contact = {startedAt: null, problem: null};
+
+const feeds = [];
+const changeListeners = new Set();
+const restartListeners = new Set();
+let clockOffset = 0;
+
+/** Calls a listener after each change of the data or of its freshness. */
+export function onChange(listener) {
+  changeListeners.add(listener);
+}
+
+export function changed() {
+  changeListeners.forEach((listener) => listener());
+}
+
+/** Calls a listener when the member has restarted, so that it can drop what it holds of the earlier run. */
+export function onRestart(listener) {
+  restartListeners.add(listener);
+}
+
+/** Converts a time of the browser's clock to the member's clock, which all timestamps in responses use. */
+export function memberTime(browserTime = Date.now()) {
+  return browserTime + clockOffset;
+}
+
+/** Data that is reloaded while it is wanted. After a failure, it keeps its last value and has a problem. */
+export class Feed {
+  value = null;
+  problem = null;
+  loadedAt = 0;
+  askedAt = 0;
+  #options;
+  #request = null;
+  #urgent = true;
+
+  /**
+   * load() fetches the value, and keep(value) is notified of it. isDue(millis) gets the time since the last request ended.
+   * A request that takes longer than patience is a problem until it ends.
+   */
+  constructor(options) {
+    this.#options = {keep: () => {}, patience: PATIENCE_MILLIS, ...options};
+    feeds.push(this);
+  }
+
+  get loading() {
+    return this.#request !== null || this.#urgent;
+  }
+
+  /** Reloads without waiting for the interval. */
+  refresh() {
+    this.#urgent = true;
+    this.poll();
+  }
+
+  /** Drops the value, and the response to a running request. */
+  reset() {
+    this.value = null;
+    this.loadedAt = 0;
+    this.retry();
+  }
+
+  /** Drops the problem, and replaces a running request, which may hang. */
+  retry() {
+    this.problem = null;
+    this.#request = null;
+    this.#urgent = true;
+  }
+
+  poll() {
+    const {wanted, isDue} = this.#options;
+    const waited = Math.abs(Date.now() - this.askedAt);
+    if (!this.#request && isWatching() && wanted() && (this.#urgent || (this.problem ? waited >= RETRY_MILLIS : isDue(waited)))) {
+      this.#load();
+    }
+  }
+
+  async #load() {
+    const request = this.#options.load();
+    this.#request = request;
+    this.#urgent = false;
+    const overdue = setTimeout(() => this.#report(request, 'The application is slow to answer.'), this.#options.patience);
+    const {value, error} = await request.then((it) => ({value: it}), (it) => ({error: it}));
+    clearTimeout(overdue);
+    if (this.#request === request) {
+      this.#request = null;
+      this.askedAt = Date.now();
+      this.problem = error?.message ?? null;
+      if (!error) {
+        this.value = value;
+        this.loadedAt = this.askedAt;
+        this.#options.keep(value);
+      }
+      changed();
+    }
+  }
+
+  #report(request, problem) {
+    if (this.#request === request) {
+      this.problem = problem;
+      changed();
+    }
+  }
+}
+
+/** Some requests cause traffic in the cluster, and those to a frozen member would use up the browser's connections. */
+function isWatching() {
+  return !document.hidden && contact.startedAt !== null && !contact.problem;
+}
+
+/** Returns why the data of some feeds is not current and how old it is, as {problem, millis}, or null if it is current. */
+export function staleness(shown) {
+  const affected = shown.filter((feed) => contact.problem || feed.problem);
+  const problem = contact.problem ?? affected[0]?.problem;
+  const times = affected.map((feed) => feed.loadedAt).filter(Boolean);
+  return problem ? {problem, millis: times.length ? Date.now() - Math.min(...times) : null} : null;
+}
+
+/** Starts the heartbeat and the feeds. */
+export function watch() {
+  heartbeat();
+  setInterval(pollFeeds, TICK_MILLIS);
+}
+
+function pollFeeds() {
+  feeds.forEach((feed) => feed.poll());
+}
+
+/** Reads the page's settings, which include the permissions, the member's clock and the start of its run. */
+async function heartbeat() {
+  const silence = setTimeout(lose, HEARTBEAT_PATIENCE_MILLIS, 'The application does not answer.');
+  const {settings, error} = await connect().then((it) => ({settings: it}), (it) => ({error: it}));
+  clearTimeout(silence);
+  setTimeout(() => document.hidden ? document.addEventListener('visibilitychange', heartbeat, {once: true}) : heartbeat(), HEARTBEAT_MILLIS);
+  if (error) {
+    lose(error.message);
+  } else {
+    hear(settings);
+  }
+}
+
+function lose(problem) {
+  contact.problem = problem;
+  changed();
+}
+
+function hear({startedAt, now}) {
+  const restarted = contact.startedAt !== startedAt;
+  const returned = contact.problem !== null;
+  Object.assign(contact, {startedAt, problem: null});
+  clockOffset = Date.parse(now) - Date.now();
+  if (restarted) {
+    feeds.forEach((feed) => feed.reset());
+    restartListeners.forEach((listener) => listener());
+  } else if (returned) {
+    feeds.forEach((feed) => feed.retry());
+  }
+  pollFeeds();
+  changed();
+}
