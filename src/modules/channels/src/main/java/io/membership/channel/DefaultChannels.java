@@ -105,12 +105,11 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 
 	@Override
 	public synchronized List<ChannelStatus> statuses() {
-		return this.channelsByName.values().stream().map((channel) -> {
-			Channel current = channel.current();
-			return new ChannelStatus(channel.name(), isCaughtUp(channel),
-					(current != null) ? current.snapshotBytes() : null, channel.metrics().bytesSent(),
-					channel.metrics().bytesReceived());
-		}).toList();
+		return this.channelsByName.values()
+			.stream()
+			.map((channel) -> new ChannelStatus(channel.name(), isCaughtUp(channel), channel.stateBytes(),
+					channel.metrics().bytesSent(), channel.metrics().bytesReceived()))
+			.toList();
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import io.membership.channel.internal.SizedState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +50,15 @@ final class DefaultStateChannel implements StateChannel {
 
 	StateChannelConfig config() {
 		return this.config;
+	}
+
+	@Nullable Long stateBytes() {
+		if (this.state instanceof SizedState sized) {
+			return sized.usedBytes();
+		}
+		Channel channel = current();
+		Integer bytes = (channel != null) ? channel.snapshotBytes() : null;
+		return (bytes != null) ? Long.valueOf(bytes) : null;
 	}
 
 	@Nullable Channel current() {

@@ -51,9 +51,9 @@ public interface ReplicatedMap<V> {
 	void put(String key, V value, Duration timeToLive);
 
 	/**
-	 * Removes a key. That includes an earlier write that has yet to arrive, unless the
-	 * map is full.
+	 * Removes a key. That includes an earlier write that has yet to arrive.
 	 * @param key the key
+	 * @throws IllegalStateException if the map is full and does not know the key
 	 */
 	void remove(String key);
 

@@ -10,8 +10,9 @@ import org.springframework.core.ParameterizedTypeReference;
  * <p>
  * Members share a map if they use the same name and the same
  * {@code membership.maps.scope}. A map that is created while beans are built has the
- * cluster's entries before listeners, jobs and the web server start. One that is created
- * in a running application is empty until they arrive. Thread-safe.
+ * cluster's entries before listeners, jobs and the web server start. In a running
+ * application, {@code create} blocks until they have arrived. Neither waits for other
+ * members if {@code membership.wait-for-join} is zero. Thread-safe.
  *
  * @since 0.1.0
  */
@@ -50,7 +51,7 @@ public interface ReplicatedMaps {
 	 * @param name the name of the map
 	 * @param type the type of the values
 	 * @param loader returns the initial entries, and may block; an exception fails the
-	 * startup
+	 * startup, or this call in a running application
 	 * @return the map
 	 */
 	default <V> ReplicatedMap<V> create(String name, Class<V> type, Supplier<? extends Map<String, V>> loader) {

@@ -16,8 +16,8 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
  * running and in agreement, with no tags on the plain members, and with an empty record.
  * <p>
  * In a slice test such as {@code @WebMvcTest}, it also imports the auto-configuration of
- * the member, service discovery, remote events and jobs. Requires Serf's protocol, which
- * is the default.
+ * the member, replicated maps, service discovery, remote events and jobs. Requires Serf's
+ * protocol, which is the default.
  *
  * @since 0.1.0
  * @see MembershipTest

@@ -14,6 +14,7 @@ import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.internal.ServiceDiscovery;
+import io.membership.channel.ReplicatedMaps;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.GossipObserver;
@@ -59,7 +60,8 @@ class MockedBeansTests {
 			ClusterConfig.class, TransportFactory.class, PayloadCodec.class, PayloadConverter.class,
 			ServiceDiscovery.class, ServiceCatalog.class, LocalServices.class, CatalogConfig.class, AgentLog.class,
 			ClusterEndpoint.class, ClusterHealthIndicator.class, ClusterInfoContributor.class, ServiceRegistry.class,
-			Registration.class, DiscoveryClient.class, Quorum.class, Owners.class, ClusterCaches.class })
+			Registration.class, DiscoveryClient.class, Quorum.class, Owners.class, ClusterCaches.class,
+			ReplicatedMaps.class })
 	class AllAtOnce {
 
 		@Autowired

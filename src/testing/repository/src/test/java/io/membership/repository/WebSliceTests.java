@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
 import io.membership.ClusterMember;
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
+import io.membership.channel.ReplicatedMap;
+import io.membership.channel.ReplicatedMaps;
 import io.membership.spring.ClusterTemplate;
 import io.membership.test.AutoConfigureMembership;
 import io.membership.test.TestCluster;
@@ -44,6 +46,13 @@ class WebSliceTests {
 	@Test
 	void theApplicationIsAMember(@Autowired ClusterTemplate application) {
 		assertThat(application.members()).hasSize(2);
+	}
+
+	@Test
+	void theApplicationHasReplicatedMaps(@Autowired ReplicatedMaps maps) {
+		ReplicatedMap<PriceChanged> map = maps.create("changes", PriceChanged.class);
+		map.put("last", new PriceChanged("tea"));
+		assertThat(map.get("last")).isEqualTo(new PriceChanged("tea"));
 	}
 
 	@Test

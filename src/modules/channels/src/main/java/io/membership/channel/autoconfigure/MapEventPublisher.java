@@ -5,6 +5,7 @@ import io.membership.channel.internal.properties.MapsProperties;
 import io.membership.spring.internal.ContextSubscriber;
 import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.PayloadConverter;
+import io.membership.spring.internal.context.ApplicationScope;
 
 import org.springframework.context.ApplicationContext;
 
@@ -18,8 +19,10 @@ final class MapEventPublisher extends ContextSubscriber {
 
 	MapEventPublisher(ApplicationContext context, LocalNode node, PayloadConverter payloads) {
 		super(context);
+		MapsProperties properties = MapsProperties.of(context.getEnvironment());
 		this.maps = new DefaultReplicatedMaps(node.membership(), payloads,
-				MapsProperties.scopeOf(context.getEnvironment()), (event) -> publish(node, event));
+				ApplicationScope.resolve(properties.scope(), context.getEnvironment(), ""),
+				properties.tombstoneTimeout(), (event) -> publish(node, event));
 		addSubscription(this.maps.pauseEvents());
 	}
 

@@ -8,6 +8,9 @@ import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.actuate.ChannelsEndpointContributor;
 import io.membership.channel.internal.metrics.StateMeters;
 import io.membership.channel.internal.metrics.TopicMeters;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.gossip.internal.Exposure;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.PayloadConverter;
 import io.membership.spring.internal.context.ClusterRuntime;
@@ -17,6 +20,8 @@ import io.membership.spring.internal.metrics.ClusterNameTag;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -67,7 +72,19 @@ public final class MembershipChannelsAutoConfiguration {
 		// With memberlist's protocol, a member normally leaves as soon as the shutdown
 		// begins. Postpone that, or the changes of the remaining work would be lost.
 		leaves.ifAvailable((leave) -> leave.postponeIf(channels::hasChannelOffEventLoop));
-		return new StateWait(channels, publisher.maps(), !Duration.ZERO.equals(runtime.properties().waitForJoin()));
+		return new StateWait(channels, publisher.maps(), !Duration.ZERO.equals(runtime.properties().waitForJoin())
+				|| isAlone(InternalMemberlist.of(runtime.node().membership().memberlist()).config()));
+	}
+
+	/** Such a member, as in a test, has no join to wait for, but only its loaders. */
+	private static boolean isAlone(MemberlistConfig config) {
+		return config.seeds().addresses().isEmpty() && config.seeds().provider() == null
+				&& Exposure.isOnOneMachine(config);
+	}
+
+	@Bean
+	static LazyInitializationExcludeFilter membershipEagerMapOwners(ConfigurableListableBeanFactory beanFactory) {
+		return new EagerMapOwners(beanFactory);
 	}
 
 	@Bean

@@ -68,7 +68,9 @@ final class StateWait implements SmartApplicationListener, AopInfrastructureBean
 
 	void await() {
 		if (this.enabled) {
-			StartupWait.await(this.channels.whenFetched());
+			Runnable fetchWait = () -> StartupWait.await(this.channels.whenFetched());
+			this.maps.blockOnCreate(fetchWait);
+			fetchWait.run();
 			CompletableFuture<?> loaded = this.maps.load();
 			StartupWait.await(loaded);
 			// Throws the exception of a loader, which the wait ignores.

@@ -3,7 +3,9 @@ package io.membership.channel.autoconfigure;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 
 import io.membership.channel.ReplicatedMap;
 import io.membership.channel.ReplicatedMapEvent;
@@ -23,13 +25,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 
 @Tag("ci")
@@ -68,7 +73,66 @@ class ReplicatedMapApplicationTests {
 		Flags first = start("first").getBean(Flags.class);
 		Flags second = start("second").getBean(Flags.class);
 		first.map.put("ping", "on");
-		eventually(() -> assertThat(second.events).startsWith("loaded-by", "ping").contains("pong"));
+		eventually(() -> assertThat(second.events).startsWith("loaded-by").contains("ping", "pong"));
+	}
+
+	@Test
+	void aListenerThatBlocksDelaysNeitherWritesNorReplication() {
+		Flags first = start("first").getBean(Flags.class);
+		Flags second = start("second").getBean(Flags.class);
+		try {
+			first.map.put("block", "on");
+			eventually(() -> assertThat(second.events).contains("block"));
+			IntStream.rangeClosed(1, 10_000).forEach((i) -> first.map.put("count", "" + i));
+			first.map.put("last", "on");
+			second.map.put("own", "on");
+			eventually(() -> assertThat(List.of(first, second))
+				.allSatisfy((flags) -> assertThat(flags.map.asMap()).containsEntry("count", "10000")
+					.containsKeys("last", "own")));
+			assertThat(second.events).endsWith("block");
+		}
+		finally {
+			first.unblocked.complete(null);
+			second.unblocked.complete(null);
+		}
+		eventually(() -> assertThat(second.events).contains("last", "own"));
+	}
+
+	@Test
+	void aMapThatIsCreatedLaterHasItsEntriesBeforeTheFirstRead() {
+		ReplicatedMaps first = start("first").getBean(ReplicatedMaps.class);
+		ReplicatedMaps second = start("second").getBean(ReplicatedMaps.class);
+		// A lazy bean holds Spring's singleton lock, which its loader may need.
+		String caller = Thread.currentThread().getName();
+		assertThat(first.create("later", String.class, () -> Map.of("k", Thread.currentThread().getName())).get("k"))
+			.isEqualTo(caller);
+		assertThat(second.create("later", String.class).get("k")).isEqualTo(caller);
+	}
+
+	@Test
+	void aLaterCreationThatFailsCanBeRepeated() {
+		ReplicatedMaps maps = start("first").getBean(ReplicatedMaps.class);
+		assertThatThrownBy(() -> maps.create("later", String.class, () -> {
+			throw new IllegalStateException("no database");
+		})).hasMessage("no database");
+		assertThat(maps.create("later", String.class, () -> Map.of("k", "v")).get("k")).isEqualTo("v");
+	}
+
+	@Test
+	void lazyInitializationLeavesNoInstanceWithoutItsCopy() {
+		ConfigurableApplicationContext first = start("first");
+		first.getBean(Holder.class).map.put("k", "v");
+		first.getBean(Wrapper.class).map().put("k", "v");
+		ConfigurableApplicationContext second = start("second", "spring.main.lazy-initialization=true");
+		first.close();
+		assertThat(second.getBean(Holder.class).map.get("k")).isEqualTo("v");
+		assertThat(second.getBean(Wrapper.class).map().get("k")).isEqualTo("v");
+	}
+
+	@Test
+	void aMemberWithoutSeedsLoadsAtStartupAlthoughItDoesNotWaitForAJoin() {
+		assertThat(start("first", "membership.wait-for-join=0s").getBean(Flags.class).atWebServerStart)
+			.containsKey("loaded-by");
 	}
 
 	@Test
@@ -86,10 +150,11 @@ class ReplicatedMapApplicationTests {
 		Map<String, Object> sections = new HashMap<>();
 		context.getBean(ClusterEndpointContributor.class).contribute(sections);
 		assertThat(sections.get("maps")).asInstanceOf(LIST)
-			.singleElement()
 			.extracting("name", "caughtUp", "entries")
-			.containsExactly("flags", true, 1);
-		assertThat(sections.get("channels")).asInstanceOf(LIST).extracting("caughtUp").containsExactly(true);
+			.containsExactlyInAnyOrder(tuple("flags", true, 1), tuple("held", true, 0), tuple("bean", true, 0));
+		assertThat(sections.get("channels")).asInstanceOf(LIST)
+			.extracting("caughtUp", "bytes")
+			.containsExactlyInAnyOrder(tuple(true, 202L), tuple(true, 0L), tuple(true, 0L));
 		MeterRegistry registry = new SimpleMeterRegistry();
 		context.getBean(StateMeters.class).bindTo(registry);
 		assertThat(registry.get("membership.channel.caught.up").gauge().value()).isOne();
@@ -105,9 +170,25 @@ class ReplicatedMapApplicationTests {
 		return this.applications.startAlone(name, all.toArray(String[]::new));
 	}
 
+	record Wrapper(ReplicatedMap<String> map) {
+	}
+
+	static class Holder {
+
+		private final ReplicatedMap<String> map;
+
+		Holder(ReplicatedMaps maps) {
+			this.map = maps.create("held", String.class);
+		}
+
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
+	@Import(Holder.class)
 	static class Flags implements SmartLifecycle {
+
+		private final CompletableFuture<Void> unblocked = new CompletableFuture<>();
 
 		private final List<String> events = new CopyOnWriteArrayList<>();
 
@@ -125,11 +206,19 @@ class ReplicatedMapApplicationTests {
 			});
 		}
 
+		@Bean
+		static Wrapper wrapper(ReplicatedMaps maps) {
+			return new Wrapper(maps.create("bean", String.class));
+		}
+
 		@EventListener
 		void onText(ReplicatedMapEvent<String> event) {
 			this.events.add(event.key());
 			if (event.key().equals("ping")) {
 				this.map.put("pong", "on");
+			}
+			if (event.key().equals("block")) {
+				this.unblocked.join();
 			}
 		}
 

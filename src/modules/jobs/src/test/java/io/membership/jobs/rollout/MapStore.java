@@ -1,5 +1,6 @@
 package io.membership.jobs.rollout;
 
+import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -24,8 +25,10 @@ final class MapStore implements Store {
 
 	@Override
 	public CompletableFuture<?> open(LocalNode node) {
-		this.parts = new DefaultReplicatedMaps(node.membership(), new PayloadConverter(null), "rollout", (event) -> {
-		}).create("store", byte[].class);
+		this.parts = new DefaultReplicatedMaps(node.membership(), new PayloadConverter(null), "rollout",
+				Duration.ofHours(24), (event) -> {
+				})
+			.create("store", byte[].class);
 		return InternalChannels.of(Channels.of(node.membership())).whenFetched();
 	}
 

@@ -50,9 +50,8 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 		this.clock = clock;
 		this.writer = writer;
 		this.view = Collections.unmodifiableMap(new MapView<>(table));
-		// A time to live starts on arrival. Without the writer's tombstone, a write that
-		// a
-		// pause or a partition has delayed would appear after its end, and stay.
+		// A time to live starts on arrival. Without the writer's tombstone, a write
+		// delayed by a pause or a partition would appear after its end, and stay.
 		table.onExpiry((tombstone) -> {
 			if (tombstone.writer() == writer.getAsInt()) {
 				outbox.add(tombstone);
@@ -86,10 +85,7 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 		byte[] keyBytes = MapEntry.utf8(key);
 		// No member can hold a key that put refuses.
 		if (keyBytes.length <= MapEntry.MAX_BYTES && isWellFormed(key, keyBytes)) {
-			MapEntry tombstone = this.table.remove(key, this.writer.getAsInt());
-			if (tombstone != null) {
-				this.outbox.add(tombstone);
-			}
+			this.outbox.add(this.table.remove(key, this.writer.getAsInt()));
 		}
 	}
 

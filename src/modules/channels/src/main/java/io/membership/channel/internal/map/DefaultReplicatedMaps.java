@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -21,7 +22,6 @@ import io.membership.channel.ReplicatedMaps;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.InternalChannels;
-import io.membership.cluster.Cluster;
 import io.membership.gossip.Membership;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.SafeText;
@@ -44,8 +44,8 @@ import org.springframework.util.Assert;
  */
 public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastructureBean {
 
-	private record OpenMap(String name, MapTable table, StateChannel channel, MapOutbox outbox, MapEvents<?> events,
-			Runnable loader, AtomicReference<@Nullable CompletableFuture<Void>> loading) {
+	private record OpenMap<V>(String name, ReplicatedMap<V> map, MapTable table, StateChannel channel, MapOutbox outbox,
+			MapEvents<?> events, Runnable loader, AtomicReference<@Nullable CompletableFuture<Void>> loading) {
 	}
 
 	private static final Logger logger = LoggerFactory.getLogger(DefaultReplicatedMaps.class);
@@ -56,7 +56,12 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 
 	private static final long TICK_NANOS = 250_000_000L;
 
-	private final List<OpenMap> maps = new CopyOnWriteArrayList<>();
+	private final List<OpenMap<?>> maps = new CopyOnWriteArrayList<>();
+
+	/** The maps whose creation has succeeded. */
+	private final List<String> names = new CopyOnWriteArrayList<>();
+
+	private final AtomicLong totalBytes = new AtomicLong();
 
 	private final List<Consumer<String>> observers = new CopyOnWriteArrayList<>();
 
@@ -78,6 +83,8 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 
 	private volatile int writer;
 
+	private volatile @Nullable Runnable fetchWait;
+
 	private boolean eventsPaused;
 
 	private boolean eventsClosed;
@@ -86,16 +93,14 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 
 	/** Creates the maps of a member, before or after it has started. */
 	public DefaultReplicatedMaps(Membership membership, PayloadConverter payloads, String scope,
-			Consumer<ReplicatedMapEvent<?>> listener) {
+			Duration tombstoneTimeout, Consumer<ReplicatedMapEvent<?>> listener) {
 		this.member = InternalMemberlist.of(membership.memberlist());
 		this.channels = InternalChannels.of(Channels.of(membership));
 		this.payloads = payloads;
 		this.scopeHash = HexFormat.of().formatHex(Sha256.of(MapEntry.utf8(scope)), 0, SCOPE_HASH_BYTES);
 		this.listener = listener;
-		Duration retention = (membership instanceof Cluster cluster) ? cluster.config().members().reconnectTimeout()
-				: this.member.config().members().deadMemberRetention();
 		Duration longest = Duration.ofMillis(MapEntry.MAX_DURATION_MILLIS);
-		this.retentionMillis = ((retention.compareTo(longest) < 0) ? retention : longest).toMillis();
+		this.retentionMillis = ((tombstoneTimeout.compareTo(longest) < 0) ? tombstoneTimeout : longest).toMillis();
 		setLimitAndWriter(MemoryBudget.of(this.member.config().limits().memory(), Runtime.getRuntime().maxMemory()));
 		this.member.whenStarting(this::onStart);
 		if (this.member.isRunning()) {
@@ -103,9 +108,52 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		}
 	}
 
+	/**
+	 * Makes each later {@code create} block until the map has its entries.
+	 * @param fetchWait blocks until the open channels have been fetched
+	 */
+	public void blockOnCreate(Runnable fetchWait) {
+		this.fetchWait = fetchWait;
+	}
+
 	@Override
-	public synchronized <V> ReplicatedMap<V> create(String name, ParameterizedTypeReference<V> type,
+	public <V> ReplicatedMap<V> create(String name, ParameterizedTypeReference<V> type,
 			Supplier<? extends Map<String, V>> loader) {
+		Runnable wait = this.fetchWait;
+		OpenMap<V> open = open(name, type, loader, wait != null);
+		if (wait != null) {
+			fetchAndLoad(open, wait);
+		}
+		synchronized (this) {
+			this.names.add(name);
+			this.observers.forEach((observer) -> observer.accept(name));
+		}
+		return open.map();
+	}
+
+	/**
+	 * Runs the loader on the caller's thread, because a lazy bean holds a lock that the
+	 * loader needs to get other lazy beans. A failure frees the name for another attempt.
+	 */
+	private void fetchAndLoad(OpenMap<?> open, Runnable wait) {
+		try {
+			wait.run();
+			if (needsLoading(open)) {
+				open.loader().run();
+			}
+			open.loading().set(null);
+		}
+		catch (RuntimeException | Error ex) {
+			open.channel().close();
+			open.events().close();
+			open.table().discard();
+			this.maps.remove(open);
+			throw ex;
+		}
+	}
+
+	private synchronized <V> OpenMap<V> open(String name, ParameterizedTypeReference<V> type,
+			Supplier<? extends Map<String, V>> loader, boolean callerLoads) {
 		Assert.isTrue(name != null && NAME_PATTERN.matcher(name).matches(),
 				() -> "The map name '" + SafeText.of(name) + "' must be 1 to 40 letters, digits, '.', '-' and '_'");
 		Assert.notNull(loader, () -> "The loader of map '" + name + "' must not be null");
@@ -114,18 +162,18 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		ValueCodec codec = new ValueCodec(this.payloads, type.getType());
 		MapEvents<V> events = new MapEvents<>(name, ResolvableType.forType(type), this.member, this.clock,
 				this.listener);
-		MapTable table = new MapTable(name, this.clock, this.retentionMillis, () -> this.limitBytes, codec::decode,
-				events);
+		MapTable table = new MapTable(name, this.clock, this.retentionMillis, () -> this.limitBytes, this.totalBytes,
+				codec::decode, events);
 		StateChannel channel = this.channels.open(StateChannelConfig.of("map." + name + "." + this.scopeHash), table);
 		MapOutbox outbox = new MapOutbox(channel, table, this.clock);
 		DefaultReplicatedMap<V> map = new DefaultReplicatedMap<>(name, codec, table, channel, outbox, this.clock,
 				() -> this.writer);
-		this.maps.add(new OpenMap(name, table, channel, outbox, events,
+		OpenMap<V> open = new OpenMap<>(name, map, table, channel, outbox, events,
 				() -> map.load(Objects.requireNonNull(loader.get(), "The loader has returned null")),
-				new AtomicReference<>()));
+				new AtomicReference<>(callerLoads ? CompletableFuture.completedFuture(null) : null));
+		this.maps.add(open);
 		activate();
-		this.observers.forEach((observer) -> observer.accept(name));
-		return map;
+		return open;
 	}
 
 	/** Holds back all events until the subscription is resumed. Call it first. */
@@ -163,7 +211,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	/** Passes on the name of each map, and of each that is created later. */
 	public synchronized void forEachMap(Consumer<String> observer) {
 		this.observers.add(observer);
-		this.maps.forEach((map) -> observer.accept(map.name()));
+		this.names.forEach(observer);
 	}
 
 	/** Returns a digest of each map by its name. Equal copies have equal digests. */
@@ -179,7 +227,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		return status(this.maps.stream().filter((map) -> map.name().equals(name)).findFirst().orElseThrow());
 	}
 
-	private MapStatus status(OpenMap map) {
+	private MapStatus status(OpenMap<?> map) {
 		MapTable table = map.table();
 		return new MapStatus(map.name(), map.channel().name(),
 				table.isLoaded() && this.channels.isCaughtUp(map.channel()), table.size(), table.usedBytes(),
@@ -189,7 +237,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	private synchronized void onStart() {
 		this.clock.start(this.member.runtime());
 		setLimitAndWriter(this.member.memory());
-		for (OpenMap map : this.maps) {
+		for (OpenMap<?> map : this.maps) {
 			map.outbox().reset();
 			// Try a failed loader again.
 			map.loading().updateAndGet((loading) -> (loading != null && loading.isDone()) ? null : loading);
@@ -205,7 +253,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	/** Starts what needs both a map and a runtime. */
 	private void activate() {
 		NodeRuntime runtime = this.clock.runtime();
-		for (OpenMap map : this.maps) {
+		for (OpenMap<?> map : this.maps) {
 			if (this.eventsClosed) {
 				map.events().close();
 			}
@@ -220,7 +268,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	}
 
 	private void tick(NodeRuntime runtime) {
-		for (OpenMap map : this.maps) {
+		for (OpenMap<?> map : this.maps) {
 			load(map);
 			if (map.table().isExpiryDue()) {
 				runtime.blockingExecutor().execute(map.table()::expire);
@@ -229,9 +277,13 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		runtime.schedule(TICK_NANOS, () -> tick(runtime));
 	}
 
-	private CompletableFuture<Void> load(OpenMap map) {
+	private boolean needsLoading(OpenMap<?> map) {
+		return !map.table().isLoaded() && this.channels.isCaughtUp(map.channel());
+	}
+
+	private CompletableFuture<Void> load(OpenMap<?> map) {
 		// A loader that has begun is awaited, even if another member's has finished.
-		if (map.loading().get() == null && (map.table().isLoaded() || !this.channels.isCaughtUp(map.channel()))) {
+		if (map.loading().get() == null && !needsLoading(map)) {
 			return CompletableFuture.completedFuture(null);
 		}
 		CompletableFuture<Void> result = new CompletableFuture<>();

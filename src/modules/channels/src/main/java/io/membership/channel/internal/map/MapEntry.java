@@ -63,8 +63,8 @@ record MapEntry(String key, long timestamp, int writer, long deadline, int size,
 				redundant ? null : this.encoded, decoded);
 	}
 
-	MapEntry withVersion(long newTimestamp, int newWriter) {
-		return new MapEntry(this.key, newTimestamp, newWriter, this.deadline, this.size, this.encoded, this.value);
+	MapEntry withTimestamp(long newTimestamp) {
+		return new MapEntry(this.key, newTimestamp, this.writer, this.deadline, this.size, this.encoded, this.value);
 	}
 
 	MapEntry toTombstone(long collectAt) {

@@ -8,7 +8,7 @@ package io.membership.channel.internal.map;
  * @param caughtUp whether it has the cluster's entries, or has been loaded
  * @param entries the number of values
  * @param bytes the estimated memory, including tombstones
- * @param maxBytes the size at which it is full
+ * @param maxBytes the limit of all maps together
  * @param undecodable the number of received values that could not be decoded
  * @param refused the number of received entries that were invalid or found no room
  */

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-import io.membership.channel.ReplicatedState;
+import io.membership.channel.internal.SizedState;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.RateLimit;
 import io.membership.internal.wire.ByteReader;
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Thread-safe. Reads take no lock, and neither the event loop nor application code runs
  * under it.
  */
-final class MapTable implements ReplicatedState {
+final class MapTable implements SizedState {
 
 	private static final Logger logger = LoggerFactory.getLogger(MapTable.class);
 
@@ -62,6 +62,9 @@ final class MapTable implements ReplicatedState {
 
 	private final LongSupplier limitBytes;
 
+	/** What all maps of the member use, since they share the limit. */
+	private final AtomicLong totalBytes;
+
 	private final Function<byte[], Object> decoder;
 
 	private final MapEvents<?> events;
@@ -74,15 +77,18 @@ final class MapTable implements ReplicatedState {
 
 	private volatile boolean loaded;
 
+	private boolean discarded;
+
 	private volatile Consumer<MapEntry> expiryListener = (tombstone) -> {
 	};
 
-	MapTable(String name, MapClock clock, long retentionMillis, LongSupplier limitBytes,
+	MapTable(String name, MapClock clock, long retentionMillis, LongSupplier limitBytes, AtomicLong totalBytes,
 			Function<byte[], Object> decoder, MapEvents<?> events) {
 		this.name = name;
 		this.clock = clock;
 		this.retentionMillis = retentionMillis;
 		this.limitBytes = limitBytes;
+		this.totalBytes = totalBytes;
 		this.decoder = decoder;
 		this.events = events;
 	}
@@ -109,7 +115,8 @@ final class MapTable implements ReplicatedState {
 		return (int) (isExpiryDue() ? entries().stream().filter(this::hasValue).count() : this.valueCount.get());
 	}
 
-	long usedBytes() {
+	@Override
+	public long usedBytes() {
 		return this.usedBytes.get();
 	}
 
@@ -138,16 +145,18 @@ final class MapTable implements ReplicatedState {
 		expire();
 		MapEntry current = this.entries.get(entry.key());
 		requireRoom(current, entry);
-		return storeNewVersion(current, entry);
+		// The clock does not follow a timestamp that is centuries ahead.
+		long timestamp = Math.max(this.clock.nextTimestamp(), (current != null) ? current.timestamp() + 1 : 0);
+		this.clock.observe(timestamp);
+		MapEntry versioned = entry.withTimestamp(timestamp);
+		replace(current, versioned, true);
+		return versioned;
 	}
 
-	/** Returns the tombstone, or {@code null} if a full map does not know the key. */
-	synchronized @Nullable MapEntry remove(String key, int writer) {
-		expire();
-		MapEntry current = this.entries.get(key);
-		MapEntry tombstone = new MapEntry(key, 0, writer, this.clock.millis() + this.retentionMillis,
-				MapEntry.utf8(key).length, null, null);
-		return fits(current, tombstone, 1) ? storeNewVersion(current, tombstone) : null;
+	/** Puts a tombstone, which needs room only if the key is unknown. */
+	MapEntry remove(String key, int writer) {
+		return put(new MapEntry(key, 0, writer, this.clock.millis() + this.retentionMillis, MapEntry.utf8(key).length,
+				null, null));
 	}
 
 	/** Stores a loaded entry unless the key has a later version, and returns whether. */
@@ -161,27 +170,25 @@ final class MapTable implements ReplicatedState {
 		return true;
 	}
 
-	private MapEntry storeNewVersion(@Nullable MapEntry current, MapEntry entry) {
-		// The clock does not follow a timestamp that is centuries ahead.
-		long timestamp = Math.max(this.clock.nextTimestamp(), (current != null) ? current.timestamp() + 1 : 0);
-		this.clock.observe(timestamp);
-		MapEntry versioned = entry.withVersion(timestamp, entry.writer());
-		replace(current, versioned, true);
-		return versioned;
+	/** Returns the memory of a map that nobody uses any longer. */
+	synchronized void discard() {
+		this.discarded = true;
+		this.totalBytes.addAndGet(-usedBytes());
 	}
 
 	private boolean fits(@Nullable MapEntry current, MapEntry entry, int limitFactor) {
 		long growth = entry.weight() - ((current != null) ? current.weight() : 0);
-		return growth <= 0 || usedBytes() + growth <= limitFactor * this.limitBytes.getAsLong();
+		return growth <= 0 || this.totalBytes.get() + growth <= limitFactor * this.limitBytes.getAsLong();
 	}
 
 	private void requireRoom(@Nullable MapEntry current, MapEntry entry) {
 		if (!fits(current, entry, 1)) {
 			throw new IllegalStateException("Map '" + this.name + "' is full: " + this.valueCount + " values and "
-					+ (this.entries.size() - this.valueCount.get()) + " removed keys take " + usedBytes() + " of "
-					+ this.limitBytes.getAsLong() + " bytes, which is half of membership.limits.memory. Raise that "
+					+ (this.entries.size() - this.valueCount.get()) + " removed keys take " + usedBytes()
+					+ " bytes. All maps together take " + this.totalBytes + " of " + this.limitBytes.getAsLong()
+					+ " bytes, which is half of membership.limits.memory. Raise that "
 					+ "property or the heap on all members, or store less. Removed and expired keys count for "
-					+ Duration.ofMillis(this.retentionMillis) + ".");
+					+ Duration.ofMillis(this.retentionMillis) + " (membership.maps.tombstone-timeout).");
 		}
 	}
 
@@ -197,7 +204,7 @@ final class MapTable implements ReplicatedState {
 					refuse("its timestamp is centuries ahead. Check the clocks");
 				}
 				else if (entry.supersedes(this.entries.get(entry.key())) && !tryMerge(decode(entry))) {
-					refuse("the map is at twice its limit. Raise membership.limits.memory or the heap");
+					refuse("the maps are at twice their limit. Raise membership.limits.memory or the heap");
 				}
 			}
 			if (senderIsLoaded) {
@@ -280,6 +287,9 @@ final class MapTable implements ReplicatedState {
 	private void account(MapEntry entry, long keyHash, int sign) {
 		this.buckets.update(entry, keyHash, sign);
 		this.usedBytes.addAndGet(sign * entry.weight());
+		if (!this.discarded) {
+			this.totalBytes.addAndGet(sign * entry.weight());
+		}
 		if (entry.value() != null) {
 			this.valueCount.addAndGet(sign);
 		}

@@ -24,14 +24,14 @@ public final class StateMeters implements MeterBinder, AopInfrastructureBean {
 			MeterTag.of("channel"));
 
 	private static final MeterDefinition STATE_SIZE = MeterDefinition.gauge("membership.channel.size", "bytes",
-			"Size of a channel's state when it was last compared. NaN for a state that has a digest.",
-			MeterTag.of("channel"));
+			"Size of a channel's state. NaN for an application's own state that has a digest.", MeterTag.of("channel"));
 
 	private static final MeterDefinition ENTRIES = MeterDefinition.gauge("membership.map.entries", null,
 			"Values in this member's copy of a replicated map.", MeterTag.of("map"));
 
 	private static final MeterDefinition USAGE = MeterDefinition.gauge("membership.map.usage", null,
-			"Estimated memory of a map, divided by its limit. At 1, writes that add data fail.", MeterTag.of("map"));
+			"Estimated memory of a map, divided by the limit of all maps. At a sum of 1, writes that add data fail.",
+			MeterTag.of("map"));
 
 	private static final MeterDefinition IGNORED = MeterDefinition.counter("membership.map.ignored", null,
 			"Received entries that this member could not decode, or refused as invalid or for lack of memory.",

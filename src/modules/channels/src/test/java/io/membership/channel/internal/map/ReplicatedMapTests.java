@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -19,6 +20,7 @@ import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.ChannelStatus;
 import io.membership.channel.internal.InternalChannels;
+import io.membership.channel.internal.properties.MapsProperties;
 import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.wire.ByteWriter;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -31,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.core.ResolvableType;
+import org.springframework.core.env.StandardEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -63,6 +66,8 @@ class ReplicatedMapTests {
 	private final SimulatedCluster world = SimulatedCluster.of(0).seed(3).start();
 
 	private long memory = 128 << 20;
+
+	private Duration tombstoneTimeout = RETENTION;
 
 	@Test
 	void eachChangeIsReplicatedAndReportedInOrder() {
@@ -234,9 +239,40 @@ class ReplicatedMapTests {
 		this.world.heal();
 		this.world.advance(MINUTE);
 		a.map.remove("b0");
-		a.map.remove("unknown");
+		assertThatIllegalStateException().isThrownBy(() -> a.map.remove("unknown")).withMessageContaining("is full");
 		this.world.advance(SECOND);
 		assertThat(List.of(a.map.asMap().size(), b.map.asMap().size())).containsOnly(2 * each - 1);
+	}
+
+	@Test
+	void allMapsOfAMemberShareOneLimit() {
+		this.memory = 8 << 20;
+		Node a = new Node("a", null);
+		ReplicatedMap<String> other = a.maps.create("other", String.class);
+		String value = "x".repeat(60_000);
+		assertThatIllegalStateException()
+			.isThrownBy(() -> IntStream.range(0, 1000).forEach((i) -> a.map.put("key-" + i, value)));
+		assertThatIllegalStateException().isThrownBy(() -> other.put("k", value))
+			.withMessageContaining("Map 'other' is full");
+		a.map.remove("key-0");
+		other.put("k", value);
+	}
+
+	@Test
+	void byDefaultARemovedKeyDoesNotReturnAfterItsHolderWasReaped() {
+		this.tombstoneTimeout = MapsProperties.of(new StandardEnvironment()).tombstoneTimeout();
+		Node a = new Node("a", null);
+		Node b = new Node("b", a);
+		a.map.put("removed", "v");
+		this.world.advance(SECOND);
+		this.world.partition(b.member);
+		this.world.advance(MINUTE);
+		a.map.remove("removed");
+		a.map.put("kept", "v");
+		this.world.advance(RETENTION.multipliedBy(2));
+		this.world.heal();
+		this.world.advance(MINUTE.multipliedBy(5));
+		assertThat(List.of(a, b)).allSatisfy((node) -> assertThat(node.map.asMap()).containsOnlyKeys("kept"));
 	}
 
 	@Test
@@ -292,7 +328,7 @@ class ReplicatedMapTests {
 	@Test
 	void aBacklogOfEventsIsCoalescedAndEndsWithTheLastState() {
 		List<ReplicatedMapEvent<?>> events = new ArrayList<>();
-		DefaultReplicatedMaps maps = new DefaultReplicatedMaps(this.world.start("a").cluster(), NUMBERS, "",
+		DefaultReplicatedMaps maps = new DefaultReplicatedMaps(this.world.start("a").cluster(), NUMBERS, "", RETENTION,
 				events::add);
 		Subscription paused = maps.pauseEvents();
 		ReplicatedMap<Integer> map = maps.create("map", Integer.class);
@@ -332,7 +368,7 @@ class ReplicatedMapTests {
 		clock.start(member.runtime());
 		Consumer<ReplicatedMapEvent<String>> ignore = (event) -> {
 		};
-		return new MapTable("table", clock, RETENTION.toMillis(), () -> limit,
+		return new MapTable("table", clock, RETENTION.toMillis(), () -> limit, new AtomicLong(),
 				new ValueCodec(NUMBERS, String.class)::decode,
 				new MapEvents<>("table", ResolvableType.forClass(String.class), member, clock, ignore));
 	}
@@ -361,6 +397,7 @@ class ReplicatedMapTests {
 						.withMemberlist((gossip) -> gossip.withSeeds((all) -> all.withAddresses(seeds))
 							.withLimits((limits) -> limits.withMemory(ReplicatedMapTests.this.memory))));
 			this.maps = new DefaultReplicatedMaps(this.member.cluster(), NUMBERS, "",
+					ReplicatedMapTests.this.tombstoneTimeout,
 					(event) -> this.events.add(event.kind() + " " + event.key() + " " + event.oldValue() + ">"
 							+ event.newValue() + (event.isLocal() ? " local" : "")));
 			this.map = this.maps.create("map", String.class);

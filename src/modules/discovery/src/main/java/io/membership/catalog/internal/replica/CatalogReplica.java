@@ -17,8 +17,8 @@ import io.membership.ClusterMember;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.ServiceEntry;
 import io.membership.catalog.internal.CatalogMetrics.Counter;
-import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
+import io.membership.channel.internal.SizedState;
 import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.MemberDetails;
 import io.membership.internal.SafeText;
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * have those. The record of a failed member is kept in case it returns. Confined to the
  * event loop.
  */
-public final class CatalogReplica implements ReplicatedState {
+public final class CatalogReplica implements SizedState {
 
 	private static final Logger logger = LoggerFactory.getLogger(CatalogReplica.class);
 
@@ -81,6 +81,8 @@ public final class CatalogReplica implements ReplicatedState {
 
 	private final OwnerRecords records;
 
+	private final MemoryBudget.Share memory;
+
 	private final Map<String, ClusterMember> members = new HashMap<>();
 
 	/** The other present members that have had channels in their current run. */
@@ -98,11 +100,17 @@ public final class CatalogReplica implements ReplicatedState {
 		this.localMemberName = localMemberName;
 		this.runtime = runtime;
 		this.limits = limits;
+		this.memory = memory;
 		this.records = new OwnerRecords(localMemberName, memory, view);
 		this.overflow = new CatalogOverflow(runtime, this.records, this.peers::contains, counters);
 		this.counters = counters;
 		this.dropCounter = dropCounter;
 		this.localRecord = new OwnerRecord(localMemberName, NO_EPOCH);
+	}
+
+	@Override
+	public long usedBytes() {
+		return this.memory.used();
 	}
 
 	/**

@@ -45,7 +45,7 @@ final class Replica<V> {
 		this.cluster = cluster;
 		this.member = member;
 		this.maps = new DefaultReplicatedMaps(member.cluster(), new PayloadConverter(new IntegerCodec()), "test",
-				(event) -> this.changes
+				RECONNECT_TIMEOUT, (event) -> this.changes
 					.add(new Change<>(event.key(), type.cast(event.oldValue()), type.cast(event.newValue()))));
 		this.map = this.maps.create("values", type);
 	}
