@@ -3,6 +3,8 @@ package io.membership.spring;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
@@ -10,6 +12,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MapperBuilder;
@@ -38,6 +41,9 @@ import org.springframework.util.ReflectionUtils;
 public final class JacksonPayloadCodec implements PayloadCodec, AopInfrastructureBean {
 
 	private final JsonMapper mapper;
+
+	/** Spares each payload the lookup of its deserializer. */
+	private final Map<Type, ObjectReader> readers = new ConcurrentHashMap<>();
 
 	/** Creates the codec with the default format. */
 	public JacksonPayloadCodec() {
@@ -84,13 +90,18 @@ public final class JacksonPayloadCodec implements PayloadCodec, AopInfrastructur
 	@Override
 	public @Nullable Object decode(byte[] payload, Type type) {
 		try {
-			return (payload.length > 0) ? this.mapper.readValue(payload, this.mapper.constructType(type)) : null;
+			return (payload.length > 0) ? this.readers.computeIfAbsent(type, this::createReader).readValue(payload)
+					: null;
 		}
 		catch (JacksonException ex) {
 			// Omit the cause, because its message quotes the payload.
 			throw new IllegalArgumentException("The payload of " + payload.length + " bytes is not JSON for a "
 					+ type.getTypeName() + describeErrorLocation(ex));
 		}
+	}
+
+	private ObjectReader createReader(Type type) {
+		return this.mapper.readerFor(this.mapper.constructType(type));
 	}
 
 	/**
