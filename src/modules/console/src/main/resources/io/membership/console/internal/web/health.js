@@ -70,7 +70,7 @@ function warnings() {
 export function health() {
   const problem = contact.problem ?? clusterFeed.problem;
   if (problem) {
-    return {level: 'critical', title: 'No connection', reasons: [problem, store.cluster && 'This page shows the last known state.'].filter(Boolean)};
+    return {level: 'critical', title: contact.problem ? 'No connection' : 'Out of date', reasons: [problem, store.cluster && 'This page shows the last known state.'].filter(Boolean)};
   }
   if (!store.cluster) {
     return {level: 'info', title: 'Checking', reasons: []};

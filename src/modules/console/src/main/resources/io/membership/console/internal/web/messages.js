@@ -55,7 +55,7 @@ function queryForm() {
       ask({name, payload, timeout: `${timeout}s`, ack: true, ...(tags.length > 0 && {tags: requestTags(tags)})}, tags);
     }
   }}, field('query', 'name', 'Name', {...NAME, placeholder: 'load'}), field('query', 'payload', 'Payload'),
-  field('query', 'tags', 'Only members with', {placeholder: 'zone=eu-1'}, queryTagsProblem),
+  field('query', 'tags', 'Only members with', {placeholder: 'zone=eu-1'}, (text) => queryTagsProblem(text, store.members)),
   field('query', 'timeout', 'Seconds to wait', {type: 'number', min: '1', max: '60', required: true}),
   el('div', {class: 'buttons'}, el('button', {class: 'primary'}, 'Ask\u2026')));
 }

@@ -2,7 +2,7 @@ import {speaksSerf} from './api.js';
 import {chart} from './chart.js';
 import {finding} from './diagnosis.js';
 import {badge, clock, consoleLink, count, el, list, memberLink, PAGE} from './dom.js';
-import {consoleOf, describeArrival, health, losesMessages, viewsThat, watchingSince} from './health.js';
+import {consoleOf, health, losesMessages, viewsThat, watchingSince} from './health.js';
 import {tagPairs, worstFirst} from './members.js';
 import {diagnosisFeed, isMessage, overviewFeed, store} from './store.js';
 import {eventItems} from './timeline.js';
@@ -28,7 +28,7 @@ function item(render, ...values) {
 }
 
 export function update() {
-  list(parts.verdict, [item(verdict, health(), store.cluster?.name, store.cluster?.self.name, store.cluster?.self.arrival)]);
+  list(parts.verdict, [item(verdict, health(), store.cluster?.name, store.cluster?.self.name)]);
   const known = Boolean(store.cluster);
   list(parts.tiles, known ? [members(), store.cluster.quorum && quorum(), speaksSerf() && store.members.length > 1 && agreement(), broadcasts()].filter(Boolean)
     .map((values) => ({...item(tile, values), key: values.label})) : []);
@@ -51,10 +51,10 @@ export function update() {
   plot?.replaceChildren(chart(overviewFeed.value.counts, overviewFeed.value.now, plot.clientWidth));
 }
 
-function verdict({level, title: state, reasons}, name, self, arrival) {
+function verdict({level, title: state, reasons}, name, self) {
   return el('section', {class: `card verdict ${level}`, 'aria-label': 'State of the cluster'},
     el('div', {}, el('p', {class: 'state'}, state), el('p', {}, reasons.join(' '))),
-    self && el('p', {class: 'which'}, el('span', {class: 'name'}, name || 'Unnamed cluster'), el('span', {class: 'note'}, `as seen by ${self}`, arrival && `, which ${describeArrival(arrival)}`)));
+    self && el('p', {class: 'which'}, el('span', {class: 'name'}, name || 'Unnamed cluster'), el('span', {class: 'note'}, `as seen by ${self}`)));
 }
 
 function tile({label, level, value, unit, note, href}) {

@@ -9,6 +9,7 @@ const TERM = new RegExp(`(?<name>${NAME})\\s*=${BLANKS_BEFORE_VALUE}(?:${VALUE})
 
 /** The library's own tags would come first in every row, and mean nothing to an operator. */
 const HIDDEN = ['_cache', '_jobs'];
+const MASKED = '******';
 
 /** Splits a text into tags, as [name, value], and the remaining words. */
 export function parseTags(text) {
@@ -32,10 +33,16 @@ export function tagsOf(member) {
 }
 
 /** Returns why a query cannot select members by a text, or an empty string if it can. */
-export function queryTagsProblem(text) {
+export function queryTagsProblem(text, members) {
   const {tags, words} = parseTags(text);
   if (words.length) {
     return `\u201c${words[0]}\u201d is not a tag. Write name=value, and put a value with blanks in double quotes.`;
+  }
+  if (new Map(tags).size < tags.length) {
+    return 'A member has only one value for each tag, so name each tag once.';
+  }
+  if (tags.some(([name]) => members.some((member) => member.tags?.[name] === MASKED))) {
+    return 'A query cannot select members by a masked tag.';
   }
   return tags.some(([, value]) => value.includes(',')) ? 'A query cannot select members by a value that contains a comma.' : '';
 }

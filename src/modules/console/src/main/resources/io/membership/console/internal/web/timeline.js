@@ -16,7 +16,7 @@ const KINDS = {
   leaving: ['info', 'member events', 'began to shut down'],
   left: ['left', 'member events', 'left'],
   failed: ['failed', 'member events', 'failed'],
-  removed: ['left', 'member events', 'was removed after it had failed'],
+  removed: ['left', 'member events', 'was removed after it had failed, or had left unnoticed'],
   forgotten: ['left', 'member events', 'was forgotten'],
   suspected: ['suspect', 'suspicion events', 'did not answer and is suspected'],
   recovered: ['alive', 'suspicion events', 'answers again'],

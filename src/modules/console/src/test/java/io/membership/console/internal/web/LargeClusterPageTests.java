@@ -100,7 +100,8 @@ class LargeClusterPageTests {
 	/** Takes over the page's clock just after a reload, when no request is running. */
 	private static void stopTheClock(BrowserTab page) {
 		page.evaluate("""
-				import('./store.js').then(({store, onChange, refreshSoon}) => new Promise((resolve) => {
+				Promise.all([import('./store.js'), import('./freshness.js')])
+				.then(([{store, refreshSoon}, {onChange}]) => new Promise((resolve) => {
 					Object.assign(window, {store, now: Date.now(), requests: []});
 					Date.now = () => now;
 					const send = fetch;

@@ -175,8 +175,10 @@ class PageStateTests {
 		try (BrowserTab page = open(7, "messages")) {
 			submit(page, "[placeholder=load]", "  ");
 			submit(page, "[placeholder=deploy]", "  ");
-			type(page, "[placeholder^=zone]", "zone");
-			submit(page, "[placeholder=load]", "load");
+			for (String invalid : List.of("zone", "zone=a zone=b", "roles=a,b")) {
+				type(page, "[placeholder^=zone]", invalid);
+				submit(page, "[placeholder=load]", "load");
+			}
 			assertThat(page.evaluate("document.querySelector('#dialog').open").asBoolean()).isFalse();
 			type(page, "[placeholder^=zone]", "zone = eu-central-1b  role=shop");
 			submit(page, "[placeholder=load]", "load");
