@@ -28,9 +28,10 @@ export function watchingSince() {
   return clock(contact.startedAt);
 }
 
-/** Returns the members for which the latest comparison of the member lists had a result. */
+/** Returns the members for which the latest comparison of the member lists had a result, except those that have departed since. */
 export function viewsThat(state) {
-  return overviewFeed.value?.agreement?.views.filter((view) => view.state === state) ?? [];
+  const present = new Set(store.members.filter(isPresent).map(({name}) => name));
+  return overviewFeed.value?.agreement?.views.filter((view) => view.state === state && present.has(view.name)) ?? [];
 }
 
 /** Returns the URL of another member's console, if it has reported one and is still present. */

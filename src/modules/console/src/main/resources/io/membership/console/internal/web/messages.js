@@ -1,7 +1,7 @@
 import {can, notPermitted, post} from './api.js';
 import {clock, confirmed, count, el, list, memberLink, notice, pager, setText} from './dom.js';
 import {changed, memberTime, onRestart} from './freshness.js';
-import {isPresent, store} from './store.js';
+import {isPresent, natural, store} from './store.js';
 import {formatTag, hasTags, parseTags, queryTagsProblem, requestTags} from './tags.js';
 import {eventItems} from './timeline.js';
 
@@ -111,15 +111,15 @@ function progress({name, askedAt, open, acks, answers, problem}, missing) {
     : `${name}: ${answers.length} answered, ${acks.length} received it${missing ? `, ${missing} did not respond` : ''}. Asked at ${clock(askedAt)}.`);
 }
 
-/** Returns a row for each member, as [name, text, class]. Those that were not reached come first. */
+/** Returns a row for each member, as [name, text, class]. Those that were not reached come first, and each group is sorted by name. */
 function results({acks, answers, refusals}, missing) {
   const replied = new Set([...answers.map(({from}) => from), ...Object.keys(refusals)]);
   return [
-    ...missing.map(({name, status}) => [name, status === 'failed' ? 'did not respond, and had failed before' : 'did not respond', 'text missing']),
-    ...answers.map(({from, payload}) => [from, payload || '(empty)', 'text']),
-    ...Object.entries(refusals).map(([from, reason]) => [from, reason, 'text quiet']),
-    ...acks.filter((from) => !replied.has(from)).map((from) => [from, 'received it and did not answer', 'text quiet']),
-  ];
+    missing.map(({name, status}) => [name, status === 'failed' ? 'did not respond, and had failed before' : 'did not respond', 'text missing']),
+    answers.map(({from, payload}) => [from, payload || '(empty)', 'text']),
+    Object.entries(refusals).map(([from, reason]) => [from, reason, 'text quiet']),
+    acks.filter((from) => !replied.has(from)).map((from) => [from, 'received it and did not answer', 'text quiet']),
+  ].flatMap((group) => group.sort(([one], [other]) => natural.compare(one, other)));
 }
 
 function showAnswers() {
