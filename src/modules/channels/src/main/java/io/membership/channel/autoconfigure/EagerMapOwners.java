@@ -26,13 +26,13 @@ final class EagerMapOwners implements LazyInitializationExcludeFilter {
 	}
 
 	@Override
-	public boolean isExcluded(String name, BeanDefinition definition, Class<?> type) {
+	public boolean isExcluded(String name, BeanDefinition definition, Class<?> beanClass) {
 		Method factory = (this.beanFactory.getMergedBeanDefinition(name) instanceof RootBeanDefinition merged)
 				? merged.getResolvedFactoryMethod() : null;
 		try {
 			return (factory != null && takesMaps(factory))
-					|| Arrays.stream(type.getDeclaredConstructors()).anyMatch(EagerMapOwners::takesMaps)
-					|| ReflectionUtils.findField(type, null, ReplicatedMaps.class) != null;
+					|| Arrays.stream(beanClass.getDeclaredConstructors()).anyMatch(EagerMapOwners::takesMaps)
+					|| ReflectionUtils.findField(beanClass, null, ReplicatedMaps.class) != null;
 		}
 		catch (IllegalStateException | LinkageError ex) {
 			// The class refers to an optional dependency that is absent.
