@@ -7,6 +7,7 @@ import java.util.List;
 
 import io.membership.channel.ReplicatedMaps;
 
+import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -17,7 +18,7 @@ import org.springframework.util.ReflectionUtils;
  * Excludes the beans that inject {@link ReplicatedMaps} from lazy initialization. An
  * instance that has not created a map holds no copy, so a rolling update would lose it.
  */
-final class EagerMapOwners implements LazyInitializationExcludeFilter {
+final class EagerMapOwners implements LazyInitializationExcludeFilter, AopInfrastructureBean {
 
 	private final ConfigurableListableBeanFactory beanFactory;
 
