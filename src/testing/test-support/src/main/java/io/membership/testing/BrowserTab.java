@@ -46,12 +46,17 @@ public final class BrowserTab implements WebSocket.Listener, AutoCloseable {
 	}
 
 	void navigateTo(String address, int width, int height, String colorScheme) {
-		callDevTools("Emulation.setDeviceMetricsOverride",
-				Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+		resize(width, height);
 		callDevTools("Emulation.setEmulatedMedia",
 				Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colorScheme))));
 		JsonNode result = callDevTools("Page.navigate", Map.of("url", address));
 		assertThat(result.path("errorText").asString("")).as(address).isEmpty();
+	}
+
+	/** Sets the size of the window, in CSS pixels. */
+	public void resize(int width, int height) {
+		callDevTools("Emulation.setDeviceMetricsOverride",
+				Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
 	}
 
 	/**
