@@ -1,7 +1,5 @@
 package io.membership.cluster.internal.base;
 
-import java.util.List;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
@@ -10,7 +8,6 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.cluster.EventsConfig;
 import io.membership.cluster.SerfEvent;
-import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
@@ -21,31 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventCoalescing {
 
-	/**
-	 * Compares members by address, tags and protocol versions only, so that a new status
-	 * or timestamp does not count as a change of content.
-	 */
-	private record MemberContent(ClusterMember member) {
-
-		@Override
-		public boolean equals(@Nullable Object other) {
-			return other instanceof MemberContent that && this.member.address().equals(that.member.address())
-					&& this.member.tags().equals(that.member.tags())
-					&& MemberDetails.of(this.member).versions().equals(MemberDetails.of(that.member).versions());
-		}
-
-		@Override
-		public int hashCode() {
-			return Objects.hash(this.member.address(), this.member.tags());
-		}
-
-	}
-
 	private final NodeRuntime runtime;
 
 	private final Consumer<SerfEvent> downstream;
 
-	private final @Nullable MemberEventCoalescer<MemberContent> memberCoalescer;
+	private final @Nullable MemberEventCoalescer memberCoalescer;
 
 	private final @Nullable UserEventCoalescer<SerfEvent.User> userEventCoalescer;
 
@@ -58,9 +35,8 @@ public final class EventCoalescing {
 	public EventCoalescing(NodeRuntime runtime, EventsConfig.Coalescing settings, Consumer<SerfEvent> downstream) {
 		this.runtime = runtime;
 		this.downstream = downstream;
-		MemberEventCoalescer<MemberContent> forMembers = settings.memberPeriod().isZero() ? null
-				: new MemberEventCoalescer<>(settings.memberPeriod().toNanos(),
-						settings.memberQuiescentPeriod().toNanos(), (seen) -> seen.member().status());
+		MemberEventCoalescer forMembers = settings.memberPeriod().isZero() ? null : new MemberEventCoalescer(
+				settings.memberPeriod().toNanos(), settings.memberQuiescentPeriod().toNanos());
 		UserEventCoalescer<SerfEvent.User> forUsers = settings.userPeriod().isZero() ? null
 				: new UserEventCoalescer<>(settings.userPeriod().toNanos(), settings.userQuiescentPeriod().toNanos());
 		this.memberCoalescer = forMembers;
@@ -81,7 +57,7 @@ public final class EventCoalescing {
 			}
 			long now = this.runtime.nanoTime();
 			for (ClusterMember member : change.members()) {
-				this.memberCoalescer.add(change.type(), member.name(), new MemberContent(member), now);
+				this.memberCoalescer.add(change.type(), member, now);
 			}
 			this.memberFlushTimer.scheduleFlush();
 		}
@@ -99,12 +75,12 @@ public final class EventCoalescing {
 	 * Delivers a status change immediately. Buffered events about the same member are
 	 * flushed first, so that listeners receive them in order.
 	 */
-	private void deliverStatusChange(SerfEvent.MembersChanged change, MemberEventCoalescer<MemberContent> coalescer) {
+	private void deliverStatusChange(SerfEvent.MembersChanged change, MemberEventCoalescer coalescer) {
 		for (ClusterMember member : change.members()) {
 			if (coalescer.hasPendingEvents(member.name())) {
 				this.memberFlushTimer.flushNow();
 			}
-			coalescer.recordDelivery(member.name(), new MemberContent(member));
+			coalescer.recordDelivery(member);
 		}
 		this.downstream.accept(change);
 	}
@@ -116,14 +92,13 @@ public final class EventCoalescing {
 		this.userEventFlushTimer.flushNow();
 	}
 
-	private void deliverGroup(MemberEventCoalescer.Group<MemberContent> group) {
-		List<ClusterMember> changed = group.members().stream().map(MemberContent::member).toList();
+	private void deliverGroup(MemberEventCoalescer.Group group) {
 		// The coalescer reports RECOVERED for a member that came back with only its
 		// status changed. That member may have been leaving rather than suspected, so
 		// listeners get a status-only update instead.
 		boolean statusOnly = group.type() == MemberChange.RECOVERED;
-		this.downstream.accept(
-				new SerfEvent.MembersChanged(statusOnly ? MemberChange.UPDATED : group.type(), changed, statusOnly));
+		this.downstream.accept(new SerfEvent.MembersChanged(statusOnly ? MemberChange.UPDATED : group.type(),
+				group.members(), statusOnly));
 	}
 
 	/** Schedules the flush of a coalescer, with one timer at most. */

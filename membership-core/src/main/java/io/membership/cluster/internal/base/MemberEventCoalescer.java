@@ -6,10 +6,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Function;
 
+import io.membership.ClusterMember;
 import io.membership.MemberChange;
+import io.membership.internal.MemberDetails;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,10 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Serf's coalescer keeps only the last event of a member, so that a reap hides the leave
  * before it; it repeats an update at every later flush, and orders the groups at random.
- *
- * @param <M> the members; equal members cause no update
  */
-final class MemberEventCoalescer<M> {
+final class MemberEventCoalescer {
 
 	/**
 	 * Events of one type.
@@ -37,31 +35,31 @@ final class MemberEventCoalescer<M> {
 	 * @param members the members in their current state, in the order of their last
 	 * events
 	 */
-	record Group<M>(MemberChange type, List<M> members) {
+	record Group(MemberChange type, List<ClusterMember> members) {
 	}
 
-	private record Reported<M>(MemberChange type, M member) {
+	private record Reported(MemberChange type, ClusterMember member) {
 	}
 
 	/** The changes of one member since the last flush. */
-	private static final class PendingChanges<M> {
+	private static final class PendingChanges {
 
 		private MemberChange lastChange;
 
-		private M member;
+		private ClusterMember member;
 
-		private @Nullable M joinedMember;
+		private @Nullable ClusterMember joinedMember;
 
-		private @Nullable Reported<M> departure;
+		private @Nullable Reported departure;
 
 		private boolean updated;
 
-		private PendingChanges(MemberChange type, M member) {
+		private PendingChanges(MemberChange type, ClusterMember member) {
 			this.lastChange = type;
 			this.member = member;
 		}
 
-		private void add(MemberChange type, M member) {
+		private void add(MemberChange type, ClusterMember member) {
 			this.lastChange = type;
 			this.member = member;
 			switch (type) {
@@ -70,7 +68,7 @@ final class MemberEventCoalescer<M> {
 					this.updated = true;
 					this.joinedMember = (this.joinedMember != null) ? member : null;
 				}
-				case LEFT, FAILED -> this.departure = new Reported<>(type, member);
+				case LEFT, FAILED -> this.departure = new Reported(type, member);
 				case SUSPECTED, RECOVERED, REAPED -> {
 					// These changes need no state besides lastChange.
 				}
@@ -81,26 +79,23 @@ final class MemberEventCoalescer<M> {
 
 	private final CoalesceWindow window;
 
-	private final Function<M, ?> statusExtractor;
-
-	private final Map<String, PendingChanges<M>> pendingChanges = new LinkedHashMap<>();
+	private final Map<String, PendingChanges> pendingChanges = new LinkedHashMap<>();
 
 	/** The state known to the application; only JOINED, LEFT and FAILED occur. */
-	private final Map<String, Reported<M>> lastReported = new HashMap<>();
+	private final Map<String, Reported> lastReported = new HashMap<>();
 
-	MemberEventCoalescer(long periodNanos, long quiescentNanos, Function<M, ?> statusExtractor) {
-		this.statusExtractor = statusExtractor;
+	MemberEventCoalescer(long periodNanos, long quiescentNanos) {
 		this.window = new CoalesceWindow(periodNanos, quiescentNanos);
 	}
 
 	/** Collects an event; {@code now} is in nanoseconds. */
-	void add(MemberChange type, String name, M member, long now) {
-		PendingChanges<M> changes = this.pendingChanges.remove(name);
+	void add(MemberChange type, ClusterMember member, long now) {
+		PendingChanges changes = this.pendingChanges.remove(member.name());
 		if (changes == null) {
-			changes = new PendingChanges<>(type, member);
+			changes = new PendingChanges(type, member);
 		}
 		changes.add(type, member);
-		this.pendingChanges.put(name, changes);
+		this.pendingChanges.put(member.name(), changes);
 		this.window.recordEvent(now);
 	}
 
@@ -109,8 +104,8 @@ final class MemberEventCoalescer<M> {
 	}
 
 	/** Records the state of a present member that was delivered without coalescing. */
-	void recordDelivery(String name, M member) {
-		this.lastReported.replace(name, new Reported<>(MemberChange.JOINED, member));
+	void recordDelivery(ClusterMember member) {
+		this.lastReported.replace(member.name(), new Reported(MemberChange.JOINED, member));
 	}
 
 	boolean hasPendingEvents() {
@@ -126,18 +121,18 @@ final class MemberEventCoalescer<M> {
 	 * Closes the window, even if it has not expired.
 	 * @return the events to deliver, in groups
 	 */
-	List<Group<M>> flush() {
-		Map<MemberChange, List<M>> groups = new EnumMap<>(MemberChange.class);
+	List<Group> flush() {
+		Map<MemberChange, List<ClusterMember>> groups = new EnumMap<>(MemberChange.class);
 		this.pendingChanges.forEach((name, changes) -> collectNetChanges(name, changes, groups));
 		this.pendingChanges.clear();
 		this.window.close();
-		List<Group<M>> flushed = new ArrayList<>();
-		groups.forEach((type, members) -> flushed.add(new Group<>(type, List.copyOf(members))));
+		List<Group> flushed = new ArrayList<>();
+		groups.forEach((type, members) -> flushed.add(new Group(type, List.copyOf(members))));
 		return flushed;
 	}
 
-	private void collectNetChanges(String name, PendingChanges<M> changes, Map<MemberChange, List<M>> groups) {
-		Reported<M> before = this.lastReported.get(name);
+	private void collectNetChanges(String name, PendingChanges changes, Map<MemberChange, List<ClusterMember>> groups) {
+		Reported before = this.lastReported.get(name);
 		switch (changes.lastChange) {
 			case JOINED, UPDATED, SUSPECTED, RECOVERED -> collectJoinOrUpdate(name, changes, before, groups);
 			case LEFT, FAILED -> collectDeparture(name, changes, before, groups);
@@ -149,23 +144,23 @@ final class MemberEventCoalescer<M> {
 		}
 	}
 
-	private void collectJoinOrUpdate(String name, PendingChanges<M> changes, @Nullable Reported<M> before,
-			Map<MemberChange, List<M>> groups) {
+	private void collectJoinOrUpdate(String name, PendingChanges changes, @Nullable Reported before,
+			Map<MemberChange, List<ClusterMember>> groups) {
 		MemberChange net = (changes.joinedMember == null || isPresent(before)) ? MemberChange.UPDATED
 				: MemberChange.JOINED;
 		if (net == MemberChange.JOINED || changes.updated || before == null
-				|| !Objects.equals(before.member(), changes.member)) {
+				|| !hasSameContent(before.member(), changes.member)) {
 			addToGroup(groups, net, changes.member);
 		}
-		else if (!this.statusExtractor.apply(before.member()).equals(this.statusExtractor.apply(changes.member))) {
+		else if (before.member().status() != changes.member.status()) {
 			addToGroup(groups, MemberChange.RECOVERED, changes.member);
 		}
-		this.lastReported.put(name, new Reported<>(MemberChange.JOINED, changes.member));
+		this.lastReported.put(name, new Reported(MemberChange.JOINED, changes.member));
 	}
 
-	private void collectDeparture(String name, PendingChanges<M> changes, @Nullable Reported<M> before,
-			Map<MemberChange, List<M>> groups) {
-		Reported<M> departed = changes.departure;
+	private void collectDeparture(String name, PendingChanges changes, @Nullable Reported before,
+			Map<MemberChange, List<ClusterMember>> groups) {
+		Reported departed = changes.departure;
 		if (before == null && changes.joinedMember != null) {
 			addToGroup(groups, MemberChange.JOINED, changes.joinedMember);
 		}
@@ -177,11 +172,18 @@ final class MemberEventCoalescer<M> {
 		}
 	}
 
-	private static boolean isPresent(@Nullable Reported<?> reported) {
+	/** A new status or timestamp does not count as a change of content. */
+	private static boolean hasSameContent(ClusterMember one, ClusterMember other) {
+		return one.address().equals(other.address()) && one.tags().equals(other.tags())
+				&& MemberDetails.of(one).versions().equals(MemberDetails.of(other).versions());
+	}
+
+	private static boolean isPresent(@Nullable Reported reported) {
 		return reported != null && reported.type() == MemberChange.JOINED;
 	}
 
-	private static <M> void addToGroup(Map<MemberChange, List<M>> groups, MemberChange type, M member) {
+	private static void addToGroup(Map<MemberChange, List<ClusterMember>> groups, MemberChange type,
+			ClusterMember member) {
 		groups.computeIfAbsent(type, (key) -> new ArrayList<>()).add(member);
 	}
 

@@ -2,8 +2,10 @@ package io.membership.cluster.internal.base;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
+import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.base.MemberEventCoalescer.Group;
@@ -18,24 +20,23 @@ class MemberEventCoalescerTests {
 
 	private static final long SECOND = 1_000_000_000L;
 
-	private final MemberEventCoalescer<String> coalescer = new MemberEventCoalescer<>(3 * SECOND, SECOND,
-			(member) -> MemberStatus.ALIVE);
+	private final MemberEventCoalescer coalescer = new MemberEventCoalescer(3 * SECOND, SECOND);
 
 	@Test
 	void eventsOfOneTypeAreDeliveredTogether() {
 		add(MemberChange.JOINED, "a");
 		add(MemberChange.JOINED, "c");
 		add(MemberChange.JOINED, "b");
-		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberChange.JOINED, List.of("a", "c", "b")));
+		assertThat(flush()).containsExactly(Map.entry(MemberChange.JOINED, List.of("a", "c", "b")));
 	}
 
 	@Test
 	void aWindowEndsWhenNoEventArrivesForTheQuiescentPeriod() {
 		assertThat(this.coalescer.hasPendingEvents()).isFalse();
-		this.coalescer.add(MemberChange.JOINED, "a", "a", 10 * SECOND);
+		this.coalescer.add(MemberChange.JOINED, member("a"), 10 * SECOND);
 		assertThat(this.coalescer.hasPendingEvents()).isTrue();
 		assertThat(this.coalescer.nanosUntilFlush(10 * SECOND)).isEqualTo(SECOND);
-		this.coalescer.add(MemberChange.JOINED, "b", "b", 10 * SECOND + SECOND / 2);
+		this.coalescer.add(MemberChange.JOINED, member("b"), 10 * SECOND + SECOND / 2);
 		assertThat(this.coalescer.nanosUntilFlush(11 * SECOND)).isEqualTo(SECOND / 2);
 		assertThat(this.coalescer.nanosUntilFlush(12 * SECOND)).isNegative();
 	}
@@ -43,18 +44,18 @@ class MemberEventCoalescerTests {
 	@Test
 	void aWindowEndsAfterThePeriodEvenIfEventsKeepComing() {
 		for (int i = 0; i < 6; i++) {
-			this.coalescer.add(MemberChange.JOINED, "a" + i, "a" + i, i * SECOND / 2);
+			this.coalescer.add(MemberChange.JOINED, member("a" + i), i * SECOND / 2);
 		}
 		assertThat(this.coalescer.nanosUntilFlush(5 * SECOND / 2)).isEqualTo(SECOND / 2);
 	}
 
 	@Test
 	void aFlushBeginsANewWindow() {
-		this.coalescer.add(MemberChange.JOINED, "a", "a", 0);
+		this.coalescer.add(MemberChange.JOINED, member("a"), 0);
 		this.coalescer.flush();
 		assertThat(this.coalescer.hasPendingEvents()).isFalse();
 		assertThat(this.coalescer.flush()).isEmpty();
-		this.coalescer.add(MemberChange.JOINED, "b", "b", 100 * SECOND);
+		this.coalescer.add(MemberChange.JOINED, member("b"), 100 * SECOND);
 		assertThat(this.coalescer.nanosUntilFlush(100 * SECOND)).isEqualTo(SECOND);
 	}
 
@@ -90,27 +91,35 @@ class MemberEventCoalescerTests {
 		add(MemberChange.UPDATED, "a");
 		assertThat(this.coalescer.flush()).hasSize(1);
 		add(MemberChange.JOINED, "b");
-		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberChange.JOINED, List.of("b")));
+		assertThat(flush()).containsExactly(Map.entry(MemberChange.JOINED, List.of("b")));
 	}
 
 	@Test
 	void aMemberThatFlapsAndReturnsChangedIsReportedAsUpdated() {
-		this.coalescer.add(MemberChange.JOINED, "a", "a v1", 0);
+		this.coalescer.add(MemberChange.JOINED, member("a", "v1"), 0);
 		this.coalescer.flush();
-		this.coalescer.add(MemberChange.FAILED, "a", "a v1", 0);
-		this.coalescer.add(MemberChange.JOINED, "a", "a v2", 0);
-		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberChange.UPDATED, List.of("a v2")));
+		this.coalescer.add(MemberChange.FAILED, member("a", "v1"), 0);
+		this.coalescer.add(MemberChange.JOINED, member("a", "v2"), 0);
+		assertThat(flush()).containsExactly(Map.entry(MemberChange.UPDATED, List.of("a v2")));
+	}
+
+	@Test
+	void aMemberThatFlapsAndReturnsWithOnlyANewStatusIsReportedAsRecovered() {
+		this.coalescer.add(MemberChange.JOINED, member("a").withStatus(MemberStatus.SUSPECT), 0);
+		this.coalescer.flush();
+		add(MemberChange.FAILED, "a");
+		add(MemberChange.JOINED, "a");
+		assertThat(flush()).containsExactly(Map.entry(MemberChange.RECOVERED, List.of("a")));
 	}
 
 	@Test
 	void eachEventShowsTheMemberAsItWasThen() {
-		this.coalescer.add(MemberChange.JOINED, "a", "a v1", 0);
-		this.coalescer.add(MemberChange.UPDATED, "a", "a v2", 0);
-		this.coalescer.add(MemberChange.FAILED, "a", "a failed", 0);
-		this.coalescer.add(MemberChange.REAPED, "a", "a gone", 0);
-		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberChange.JOINED, List.of("a v2")),
-				new Group<>(MemberChange.FAILED, List.of("a failed")),
-				new Group<>(MemberChange.REAPED, List.of("a gone")));
+		this.coalescer.add(MemberChange.JOINED, member("a", "v1"), 0);
+		this.coalescer.add(MemberChange.UPDATED, member("a", "v2"), 0);
+		this.coalescer.add(MemberChange.FAILED, member("a", "failed"), 0);
+		this.coalescer.add(MemberChange.REAPED, member("a", "gone"), 0);
+		assertThat(flush()).containsExactly(Map.entry(MemberChange.JOINED, List.of("a v2")),
+				Map.entry(MemberChange.FAILED, List.of("a failed")), Map.entry(MemberChange.REAPED, List.of("a gone")));
 	}
 
 	@Test
@@ -119,8 +128,8 @@ class MemberEventCoalescerTests {
 		add(MemberChange.LEFT, "b");
 		add(MemberChange.JOINED, "a");
 		add(MemberChange.REAPED, "b");
-		assertThat(this.coalescer.flush()).containsExactly(new Group<>(MemberChange.JOINED, List.of("a", "b")),
-				new Group<>(MemberChange.LEFT, List.of("b")), new Group<>(MemberChange.REAPED, List.of("b")));
+		assertThat(flush()).containsExactly(Map.entry(MemberChange.JOINED, List.of("a", "b")),
+				Map.entry(MemberChange.LEFT, List.of("b")), Map.entry(MemberChange.REAPED, List.of("b")));
 	}
 
 	@Test
@@ -131,7 +140,27 @@ class MemberEventCoalescerTests {
 	}
 
 	private void add(MemberChange type, String name) {
-		this.coalescer.add(type, name, name, 0);
+		this.coalescer.add(type, member(name), 0);
+	}
+
+	/** Returns each group with the names of its members, followed by their versions. */
+	private Stream<Map.Entry<MemberChange, List<String>>> flush() {
+		return this.coalescer.flush()
+			.stream()
+			.map((group) -> Map.entry(group.type(),
+					group.members().stream().map(MemberEventCoalescerTests::describe).toList()));
+	}
+
+	private static String describe(ClusterMember member) {
+		return member.tags().isEmpty() ? member.name() : member.name() + " " + member.tags().get("version");
+	}
+
+	private static ClusterMember member(String name) {
+		return ClusterMember.of(name, Map.of());
+	}
+
+	private static ClusterMember member(String name, String version) {
+		return ClusterMember.of(name, Map.of("version", version));
 	}
 
 	private static Stream<MemberChange> types(String names) {
