@@ -1,7 +1,7 @@
 package io.membership.internal.wire;
 
 /** memberlist's limits for messages on streams. */
-final class MessageLimits {
+public final class MessageLimits {
 
 	/** Maximum number of nodes in a push/pull. */
 	static final int MAX_NODES = 1024 * 1024;
@@ -9,7 +9,10 @@ final class MessageLimits {
 	/**
 	 * Maximum size of the user state in a push/pull, and of a user message on a stream.
 	 */
-	static final int MAX_USER_BYTES = 20 * 1024 * 1024;
+	public static final int MAX_USER_BYTES = 20 * 1024 * 1024;
+
+	/** Maximum payload in a user message, which leaves room for the sender's headers. */
+	public static final int MAX_PAYLOAD_BYTES = MAX_USER_BYTES - 1024 * 1024;
 
 	private MessageLimits() {
 	}

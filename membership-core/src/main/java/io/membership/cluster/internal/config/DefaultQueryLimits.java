@@ -2,6 +2,7 @@ package io.membership.cluster.internal.config;
 
 import io.membership.cluster.QueryLimits;
 import io.membership.internal.SettingRules;
+import io.membership.internal.wire.MessageLimits;
 import org.immutables.value.Value;
 
 /** The values of {@link QueryLimits}. */
@@ -10,9 +11,6 @@ public abstract class DefaultQueryLimits implements QueryLimits, SettingRules.Gr
 
 	/** Stays below the maximum UDP payload, to leave room for gossip's headers. */
 	private static final int MAX_PACKET_BYTES = 60_000;
-
-	/** Stays below memberlist's size limit for a message on a stream. */
-	private static final int MAX_STREAM_BYTES = 19 * 1024 * 1024;
 
 	/** The limits of Serf, and 1 MiB on a stream. */
 	public static QueryLimits defaults() {
@@ -30,7 +28,7 @@ public abstract class DefaultQueryLimits implements QueryLimits, SettingRules.Gr
 		SettingRules.requireBetween("queries.size-limit", sizeLimit(), 1, MAX_PACKET_BYTES);
 		SettingRules.requireBetween("queries.response-size-limit", responseSizeLimit(), 1, MAX_PACKET_BYTES);
 		SettingRules.requireBetween("queries.stream-response-size-limit", streamResponseSizeLimit(), 0,
-				MAX_STREAM_BYTES);
+				MessageLimits.MAX_PAYLOAD_BYTES);
 		SettingRules.requireBetween("queries.timeout-multiplier", timeoutMultiplier(), 1, 1_000_000);
 		SettingRules.requireBetween("queries.buffer", buffer(), 1, DefaultEventsConfig.MAX_BUFFER_SLOTS);
 	}

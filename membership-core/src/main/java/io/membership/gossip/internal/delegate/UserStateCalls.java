@@ -11,6 +11,7 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.internal.SafeText;
 import io.membership.internal.runtime.AsyncCall;
 import io.membership.internal.runtime.Cancellable;
+import io.membership.internal.wire.MessageLimits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,8 +23,6 @@ import org.slf4j.LoggerFactory;
 final class UserStateCalls {
 
 	private static final Logger logger = LoggerFactory.getLogger(UserStateCalls.class);
-
-	private static final int MAX_USER_STATE_BYTES = 20 * 1024 * 1024;
 
 	private static final String FALLBACK = "joins are refused, and other exchanges send the previous state";
 
@@ -87,11 +86,11 @@ final class UserStateCalls {
 	private byte @Nullable [] fetch(UserDelegate delegate, boolean join) {
 		try {
 			byte[] state = delegate.localState(join);
-			if (state.length <= MAX_USER_STATE_BYTES) {
+			if (state.length <= MessageLimits.MAX_USER_BYTES) {
 				return state;
 			}
 			logger.warn("The application's state has {} bytes, which exceeds the push/pull limit of {} bytes; {}",
-					state.length, MAX_USER_STATE_BYTES, FALLBACK);
+					state.length, MessageLimits.MAX_USER_BYTES, FALLBACK);
 		}
 		catch (Throwable ex) {
 			this.context.metrics().listenerMetrics().recordFailure();
