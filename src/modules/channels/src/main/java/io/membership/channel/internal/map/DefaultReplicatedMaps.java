@@ -138,6 +138,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	private void fetchAndLoad(OpenMap<?> open, Runnable wait) {
 		try {
 			wait.run();
+			open.table().requireComplete();
 			if (needsLoading(open)) {
 				open.loader().run();
 			}
@@ -203,8 +204,11 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	/**
 	 * Loads each map that has been fetched and that no member had.
 	 * @return fails with an {@link IllegalStateException} if a loader does
+	 * @throws IllegalStateException if a map has not fit, because a rollout to such
+	 * members would lose entries
 	 */
 	public CompletableFuture<?> load() {
+		this.maps.forEach((map) -> map.table().requireComplete());
 		return CompletableFuture.allOf(this.maps.stream().map(this::load).toArray(CompletableFuture[]::new));
 	}
 

@@ -77,6 +77,8 @@ final class MapTable implements SizedState {
 
 	private volatile boolean loaded;
 
+	private volatile boolean overflowed;
+
 	private boolean discarded;
 
 	private volatile Consumer<MapEntry> expiryListener = (tombstone) -> {
@@ -192,6 +194,15 @@ final class MapTable implements SizedState {
 		}
 	}
 
+	/** Throws if an entry of another member has found no room. */
+	void requireComplete() {
+		if (this.overflowed) {
+			throw new IllegalStateException("Map '" + this.name + "' is larger than this member can hold, which is "
+					+ REMOTE_LIMIT_FACTOR * this.limitBytes.getAsLong() + " bytes for all maps. Give it the "
+					+ "same heap and membership.limits.memory as the other members.");
+		}
+	}
+
 	@Override
 	public void merge(byte[] change) {
 		ByteReader in = new ByteReader(change, 0);
@@ -204,6 +215,7 @@ final class MapTable implements SizedState {
 					refuse("its timestamp is centuries ahead. Check the clocks");
 				}
 				else if (entry.supersedes(this.entries.get(entry.key())) && !tryMerge(decode(entry))) {
+					this.overflowed = true;
 					refuse("the maps are at twice their limit. Raise membership.limits.memory or the heap");
 				}
 			}

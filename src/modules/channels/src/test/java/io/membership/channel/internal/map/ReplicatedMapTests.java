@@ -259,6 +259,19 @@ class ReplicatedMapTests {
 	}
 
 	@Test
+	void aNewcomerThatCannotHoldTheMapFailsToLoad() {
+		this.memory = 64 << 20;
+		Node a = new Node("a", null);
+		String value = "x".repeat(10_000);
+		IntStream.range(0, 580).forEach((i) -> a.map.put("key-" + i, value));
+		this.memory = 16 << 20;
+		Node b = new Node("b", a);
+		assertThat(a.maps.load()).isCompleted();
+		assertThatIllegalStateException().isThrownBy(b.maps::load)
+			.withMessageContainingAll("Map 'map'", "membership.limits.memory");
+	}
+
+	@Test
 	void byDefaultARemovedKeyDoesNotReturnAfterItsHolderWasReaped() {
 		this.tombstoneTimeout = MapsProperties.of(new StandardEnvironment()).tombstoneTimeout();
 		Node a = new Node("a", null);
