@@ -12,7 +12,7 @@
 
 	<artifactId>membership-channels</artifactId>
 	<name>Membership Channels</name>
-	<description>Replicated maps, and the reliable topics and state channels on which service discovery, jobs and the bus are built (incubating)</description>
+	<description>Replicated maps, and the state channels on which they are built (incubating)</description>
 
 	<properties>
 		<module.name>io.membership.channel</module.name>

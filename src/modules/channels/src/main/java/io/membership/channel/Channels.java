@@ -3,9 +3,9 @@ package io.membership.channel;
 import io.membership.gossip.Membership;
 
 /**
- * Adds reliable topics and {@linkplain StateChannel replicated state} to a member, with
- * memberlist's or Serf's protocol. Only members that have channels exchange their
- * messages; other members, Serf agents and Go members never receive one. Thread-safe.
+ * Adds {@linkplain StateChannel replicated state} to a member, with memberlist's or
+ * Serf's protocol. Only members that have channels exchange their messages; other
+ * members, Serf agents and Go members never receive one. Thread-safe.
  *
  * @since 0.1.0
  */
