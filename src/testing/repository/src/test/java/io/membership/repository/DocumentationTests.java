@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -79,7 +80,7 @@ class DocumentationTests {
 		StringBuilder text = new StringBuilder(GENERATED).append("# Properties\n\n")
 			.append("You can also set any property as an environment variable: use uppercase, replace dots with "
 					+ "underscores and omit dashes (`MEMBERSHIP_SEEDS_RETRY_MAXDELAY`).\nWhere three defaults are listed, they are for the "
-					+ "lan / wan / local profiles. A duration needs a unit, such as `10s`.\n\n"
+					+ "lan / wan / local profiles. A list is comma-separated. A duration needs a unit, such as `10s`.\n\n"
 					+ "A [misspelled key](member-configuration.md#property-values) stops the startup, and so does a feature whose "
 					+ "module is missing.\n\n"
 					+ "The [common properties](#common-properties) that need no optional module are [stable](artifacts.md#api-stability), "
@@ -107,7 +108,13 @@ class DocumentationTests {
 		assertThat(properties).as(title).isNotEmpty();
 		text.append("\n## " + title + "\n\n| Property | Type | Default | Description |\n| --- | --- | --- | --- |\n");
 		properties.forEach((property) -> text.append("| `%s` | %s | %s | %s |\n".formatted(property.name(),
-				type(property), defaultValue(property), cell(String.valueOf(property.description())))));
+				type(property), defaultValue(property), cell(description(property)))));
+	}
+
+	/** Omits the opening words that repeat the type column. */
+	private static String description(Property property) {
+		return StringUtils
+			.capitalize(String.valueOf(property.description()).replaceFirst("^(Comma-separated list|Map) of ", ""));
 	}
 
 	@Test

@@ -18,10 +18,10 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 public final class TopicMeters implements MeterBinder, AopInfrastructureBean {
 
 	private static final MeterDefinition RETRANSMITS = MeterDefinition.counter("membership.topic.retransmits", null,
-			"Packets of reliable topics that this member retransmitted.");
+			"Packets of remote events, cache evictions and replicated state that this member retransmitted.");
 
 	private static final MeterDefinition UNDELIVERED = MeterDefinition.counter("membership.topic.undelivered", null,
-			"Messages of reliable topics, such as remote events, that were lost on their way to this member, refused because "
+			"Reliable messages, such as remote events, that were lost on their way to this member, refused because "
 					+ "its send queue was full, or abandoned because it stopped before all members had acknowledged them.",
 			MeterTag.of("reason", "lost", "refused", "abandoned"));
 
