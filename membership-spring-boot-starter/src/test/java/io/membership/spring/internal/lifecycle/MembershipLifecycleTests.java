@@ -118,17 +118,19 @@ class MembershipLifecycleTests {
 	@Test
 	void theLeaveCallsBackWhenItFails() {
 		given(this.memberlist.leave(any())).willReturn(CompletableFuture.failedFuture(new TimeoutException()));
-		leave(Duration.ofSeconds(5)).stop();
+		assertCallsBack(leave(Duration.ofSeconds(5)));
 		given(this.memberlist.leave(any())).willThrow(new IllegalStateException("not started"));
-		leave(Duration.ofSeconds(5)).stop();
+		assertCallsBack(leave(Duration.ofSeconds(5)));
 	}
 
 	@Test
 	void theTransportCallsBackWhenTheShutdownFails(CapturedOutput output) {
 		given(this.memberlist.shutdown()).willReturn(CompletableFuture.failedFuture(new IOException("broken")));
-		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING).stop();
+		assertCallsBack(
+				new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING));
 		given(this.memberlist.shutdown()).willThrow(new IllegalStateException("broken"));
-		new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING).stop();
+		assertCallsBack(
+				new MembershipTransportLifecycle(new LocalNode(this.memberlist), Duration.ZERO, 2, false, NOTHING));
 		assertThat(output).contains("did not shut down cleanly");
 	}
 
@@ -209,6 +211,12 @@ class MembershipLifecycleTests {
 
 	private static Memberlist memberlist(MemberlistConfig config) {
 		return MemberlistFixture.memberlist(config, MemberlistFixture.member("self", MemberStatus.ALIVE));
+	}
+
+	private static void assertCallsBack(SmartLifecycle lifecycle) {
+		CountDownLatch called = new CountDownLatch(1);
+		lifecycle.stop(called::countDown);
+		awaitLatch(called, "the callback");
 	}
 
 }
