@@ -7,7 +7,7 @@ import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonKey;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 
 /**
  * One instance of an application in the cluster, as the local instance saw it at one

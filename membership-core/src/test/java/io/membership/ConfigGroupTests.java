@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ReconnectTimeoutOverride;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.CidrBlock;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedProvider;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.TransportFactory;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.membership.cluster;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 
 /**
  * A member's answer to a query.

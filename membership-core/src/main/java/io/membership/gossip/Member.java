@@ -8,7 +8,7 @@ import java.util.Map;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 
 /**
  * An immutable snapshot of a cluster member, as seen by the local member. The name and

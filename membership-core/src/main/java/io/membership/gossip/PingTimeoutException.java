@@ -2,7 +2,7 @@ package io.membership.gossip;
 
 import java.io.IOException;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 
 /**
  * Thrown when a member does not answer a ping in time.

@@ -7,6 +7,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
+import io.membership.internal.spi.SafeText;
+
 /**
  * Describes why a file cannot be used, because the message of most file system exceptions
  * is only the path.

@@ -11,6 +11,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
+import io.membership.internal.spi.Secrets;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 
 import io.membership.Addresses;
 import io.membership.gossip.SeedProvider;
-import io.membership.internal.SafeText;
-import io.membership.internal.runtime.DaemonThreads;
+import io.membership.internal.spi.DaemonThreads;
+import io.membership.internal.spi.SafeText;
 import io.membership.seeds.internal.Lookups;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

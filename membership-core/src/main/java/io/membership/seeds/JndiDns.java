@@ -19,7 +19,7 @@ import javax.naming.directory.Attribute;
 import javax.naming.directory.DirContext;
 import javax.naming.spi.NamingManager;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
-import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.spi.NodeRuntime;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.SteadyLoad;

@@ -15,7 +15,7 @@ import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.DefaultMember;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.internal.MemberDetails;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.MemberDetails;
+import io.membership.internal.spi.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.ProbeConfig;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;

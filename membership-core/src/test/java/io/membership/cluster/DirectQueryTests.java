@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import io.membership.MemberStatus;
 import io.membership.PacketProtocol;
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;

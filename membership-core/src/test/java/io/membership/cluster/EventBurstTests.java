@@ -9,10 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.membership.cluster.internal.ClusterMetrics.Counter;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;

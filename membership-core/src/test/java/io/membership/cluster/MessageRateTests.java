@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 
 import io.membership.gossip.GossipConfig;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.SteadyLoad;
 import org.junit.jupiter.api.Tag;

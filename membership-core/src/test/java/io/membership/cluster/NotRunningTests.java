@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Test;

@@ -8,8 +8,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.IntStream;
 
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;

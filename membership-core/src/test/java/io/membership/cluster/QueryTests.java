@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;

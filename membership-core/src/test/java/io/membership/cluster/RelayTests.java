@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.SentMessages;
-import io.membership.gossip.internal.GossipDrop;
+import io.membership.internal.spi.GossipDrop;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;

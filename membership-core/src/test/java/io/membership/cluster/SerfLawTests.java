@@ -14,7 +14,7 @@ import io.membership.cluster.internal.members.IntentBuffer;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.UserDelegate;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;

@@ -8,8 +8,8 @@ import java.util.Random;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;

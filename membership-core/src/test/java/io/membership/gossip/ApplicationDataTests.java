@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 
 import io.membership.ConfigException;
 import io.membership.MemberStatus;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;

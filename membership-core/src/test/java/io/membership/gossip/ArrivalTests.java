@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.Keyring;
-import io.membership.gossip.internal.ArrivalSteps;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.spi.ArrivalSteps;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;

@@ -20,9 +20,9 @@ import io.membership.Keyring;
 import io.membership.PacketProtocol;
 import io.membership.TlsEngines;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
 
 /** A member in a separate JVM that prints its first finding repeatedly. */
 public final class DiagnosedProcess {

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Set;
 
 import io.membership.MemberStatus;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.send.BroadcastQueues;
-import io.membership.internal.runtime.MailboxMetrics;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.MailboxMetrics;
+import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.simulation.Traffic;

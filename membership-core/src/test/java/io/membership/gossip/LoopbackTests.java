@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.testing.Ports;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;

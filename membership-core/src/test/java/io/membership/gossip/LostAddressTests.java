@@ -9,8 +9,8 @@ import java.util.function.UnaryOperator;
 
 import ch.qos.logback.classic.Level;
 import io.membership.MemberChange;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;

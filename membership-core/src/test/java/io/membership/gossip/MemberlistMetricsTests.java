@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.WireDrop;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.MessageType;
-import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;

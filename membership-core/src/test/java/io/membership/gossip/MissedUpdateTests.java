@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;

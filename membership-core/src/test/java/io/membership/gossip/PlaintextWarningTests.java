@@ -7,9 +7,9 @@ import java.util.function.UnaryOperator;
 
 import ch.qos.logback.classic.Level;
 import io.membership.Keyring;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 import ch.qos.logback.classic.Level;
-import io.membership.gossip.internal.CompositeSeedProvider;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.CompositeSeedProvider;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;

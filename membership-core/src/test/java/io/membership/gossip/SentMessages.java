@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.membership.Keyring;
-import io.membership.internal.runtime.DropReason;
+import io.membership.internal.spi.DropReason;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.PacketCodec;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
-import io.membership.internal.wire.WireException;
 import io.membership.simulation.Simulation;
 
 /**

@@ -3,8 +3,8 @@ package io.membership.gossip;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Tag;

@@ -5,8 +5,8 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Test;

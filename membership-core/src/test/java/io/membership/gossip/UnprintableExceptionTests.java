@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import io.membership.simulation.cluster.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -23,8 +23,8 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.PingDelegate;
 import io.membership.gossip.UserDelegate;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.TransportFactory;
 import io.membership.testing.Eventually;
 
 /**

@@ -10,7 +10,7 @@ import java.util.List;
 import io.membership.Keyring;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
-import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.spi.TransportFactory;
 
 /** Settings of one of our members. What is not said is the {@code local} preset. */
 final class JavaPeerOptions implements PeerOptions {

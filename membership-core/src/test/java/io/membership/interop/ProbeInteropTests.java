@@ -2,9 +2,9 @@ package io.membership.interop;
 
 import java.time.Duration;
 
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.MessageType;
 import io.membership.testing.RequiresGoMemberlist;
 import org.junit.jupiter.api.Test;

@@ -18,11 +18,11 @@ import io.membership.Keyring;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
 
 /**
  * A program that is a member of a cluster and answers questions about itself, one line

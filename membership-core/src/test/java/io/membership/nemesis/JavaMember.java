@@ -12,9 +12,9 @@ import io.membership.MemberChange;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalCluster;
 
 /**
  * A program that is a member with the default settings. It publishes ten user events a

@@ -13,8 +13,8 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalMemberlist;
 
 /**
  * A member with default timeouts that pings all others and prints what happens, with the

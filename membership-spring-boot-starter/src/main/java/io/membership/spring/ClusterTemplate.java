@@ -14,8 +14,8 @@ import io.membership.gossip.Membership;
 import io.membership.internal.SortedTags;
 import io.membership.spring.event.MemberEvent;
 import io.membership.spring.internal.DefaultClusterTemplate;
-import io.membership.spring.internal.PayloadConverter;
-import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.spi.MessageObserver;
+import io.membership.spring.internal.spi.PayloadConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ParameterizedTypeReference;

@@ -1,7 +1,7 @@
 package io.membership.cluster;
 
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.spi.InternalCluster;
 
 /** A member that does not run, for tests of what is shown of it. */
 public final class ClusterFixture {

@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.membership.gossip.Member;
-import io.membership.gossip.internal.node.ChannelSupport;
 import io.membership.internal.SortedTags;
+import io.membership.internal.spi.ChannelSupport;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Tags;
-import io.membership.internal.wire.WireException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

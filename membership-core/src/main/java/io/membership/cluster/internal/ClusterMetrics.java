@@ -8,7 +8,7 @@ import java.util.function.ToIntFunction;
 
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
-import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.spi.MailboxMetrics;
 
 /**
  * Counters and gauges of a {@link Cluster}. May be read on any thread at any time.

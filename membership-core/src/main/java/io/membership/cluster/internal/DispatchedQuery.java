@@ -1,7 +1,7 @@
 package io.membership.cluster.internal;
 
 import io.membership.cluster.ReceivedQuery;
-import io.membership.internal.runtime.RunningListeners;
+import io.membership.internal.spi.RunningListeners;
 
 /**
  * The operations on a received query that the starter needs to schedule its handler.

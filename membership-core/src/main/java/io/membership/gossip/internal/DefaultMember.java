@@ -11,7 +11,7 @@ import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.Member;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StatusCodes;
 import io.membership.internal.wire.WireBytes;

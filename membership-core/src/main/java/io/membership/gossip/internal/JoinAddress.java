@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.membership.Addresses;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,13 +10,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Stream;
 
-import io.membership.internal.runtime.BacklogCounter;
-import io.membership.internal.runtime.DropReason;
-import io.membership.internal.runtime.MailboxMetrics;
-import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.spi.BacklogCounter;
+import io.membership.internal.spi.DropReason;
+import io.membership.internal.spi.GossipDrop;
+import io.membership.internal.spi.MailboxMetrics;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.WireDrop;
 import io.membership.internal.wire.MessageType;
-import io.membership.internal.wire.WireDrop;
 
 /**
  * The counters and gauges of one member. Counters are monotonic. Every getter is

@@ -14,9 +14,9 @@ import javax.crypto.BadPaddingException;
 import javax.net.ssl.SSLException;
 
 import io.membership.Addresses;
-import io.membership.internal.SafeText;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.spi.SafeText;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslClosedEngineException;

@@ -8,8 +8,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.random.RandomGenerator;
 
-import io.membership.internal.runtime.Cancellable;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.Cancellable;
+import io.membership.internal.spi.NodeRuntime;
 import io.netty.channel.EventLoop;
 
 /** The runtime of one member on a Netty event loop, which other members may share. */

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 import io.membership.internal.runtime.Transport;
-import io.membership.internal.runtime.TransportFactory;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.spi.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
 /**

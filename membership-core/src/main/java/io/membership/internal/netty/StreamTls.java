@@ -7,8 +7,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 import io.membership.TlsEngines;
-import io.membership.internal.runtime.LimitedExecutor;
 import io.membership.internal.runtime.stream.ByteBudget;
+import io.membership.internal.spi.LimitedExecutor;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;

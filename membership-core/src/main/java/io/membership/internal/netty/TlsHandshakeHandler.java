@@ -14,11 +14,11 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
 import io.membership.Addresses;
-import io.membership.internal.SafeText;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.stream.ByteBudget;
 import io.membership.internal.runtime.stream.ForeignProtocols;
+import io.membership.internal.spi.SafeText;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

@@ -4,6 +4,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,6 +5,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
+import io.membership.internal.spi.DaemonThreads;
+import io.membership.internal.spi.WorkerPool;
+
 /**
  * The timer for code outside the event loop. Its thread exists while a {@link WorkerPool}
  * has reserved it or a task is pending, so it does not outlive the application.
@@ -31,7 +34,7 @@ public final class SharedTimer {
 		return timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
-	static synchronized void adjustReservations(int change) {
+	public static synchronized void adjustReservations(int change) {
 		reservations += change;
 		timer.setCorePoolSize(Math.min(1, reservations));
 		timer.prestartCoreThread();

@@ -1,5 +1,7 @@
 package io.membership.internal.runtime;
 
+import io.membership.internal.spi.DropReason;
+
 /**
  * Reasons why a transport drops traffic.
  */

@@ -2,6 +2,7 @@ package io.membership.internal.runtime;
 
 import java.net.InetSocketAddress;
 
+import io.membership.internal.spi.DropReason;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.membership.internal.wire;
 import java.nio.charset.StandardCharsets;
 
 import io.membership.Keyring;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 
 /**
  * Settings of the codecs of one member.

@@ -3,9 +3,11 @@ package io.membership.internal.wire;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-import io.membership.internal.wire.msgpack.MsgpackReader;
-import io.membership.internal.wire.msgpack.MsgpackWriter;
-import io.membership.internal.wire.msgpack.StructReader;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackReader;
+import io.membership.internal.spi.msgpack.MsgpackWriter;
+import io.membership.internal.spi.msgpack.StructReader;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,9 +2,10 @@ package io.membership.internal.wire;
 
 import java.util.List;
 
-import io.membership.internal.wire.msgpack.MsgpackReader;
-import io.membership.internal.wire.msgpack.MsgpackWriter;
-import io.membership.internal.wire.msgpack.StructReader;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackReader;
+import io.membership.internal.spi.msgpack.MsgpackWriter;
+import io.membership.internal.spi.msgpack.StructReader;
 import org.jspecify.annotations.Nullable;
 
 /**

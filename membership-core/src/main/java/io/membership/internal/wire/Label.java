@@ -3,7 +3,9 @@ package io.membership.internal.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-import io.membership.internal.wire.msgpack.MsgpackScanner;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackScanner;
 
 /**
  * The label of a member's cluster, and the header that carries it in front of packets and

@@ -1,5 +1,8 @@
 package io.membership.internal.wire;
 
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
+
 /**
  * The decoder of {@link Lzw}. Confined to one thread; its table is reused.
  * <p>

@@ -3,6 +3,7 @@ package io.membership.internal.wire;
 import java.util.Arrays;
 import java.util.List;
 
+import io.membership.internal.spi.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-import io.membership.internal.wire.msgpack.MsgpackReader;
-import io.membership.internal.wire.msgpack.MsgpackWriter;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackReader;
+import io.membership.internal.spi.msgpack.MsgpackWriter;
 
 /**
  * Encodes and decodes one message: its type byte and its body. Produces the bytes that

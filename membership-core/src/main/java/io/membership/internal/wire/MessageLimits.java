@@ -1,5 +1,8 @@
 package io.membership.internal.wire;
 
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
+
 /** memberlist's limits for messages on streams. */
 public final class MessageLimits {
 

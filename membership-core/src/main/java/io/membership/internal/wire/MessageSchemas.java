@@ -1,5 +1,9 @@
 package io.membership.internal.wire;
 
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackReader;
+import io.membership.internal.spi.msgpack.MsgpackWriter;
+import io.membership.internal.spi.msgpack.StructReader;
 import io.membership.internal.wire.Message.Ack;
 import io.membership.internal.wire.Message.Alive;
 import io.membership.internal.wire.Message.Dead;
@@ -9,9 +13,6 @@ import io.membership.internal.wire.Message.Nack;
 import io.membership.internal.wire.Message.NodeState;
 import io.membership.internal.wire.Message.Ping;
 import io.membership.internal.wire.Message.Suspect;
-import io.membership.internal.wire.msgpack.MsgpackReader;
-import io.membership.internal.wire.msgpack.MsgpackWriter;
-import io.membership.internal.wire.msgpack.StructReader;
 
 /**
  * Lists the fields of memberlist's messages. Fields are read in the order in which

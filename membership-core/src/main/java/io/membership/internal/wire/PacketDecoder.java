@@ -3,9 +3,11 @@ package io.membership.internal.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-import io.membership.internal.runtime.DropReason;
+import io.membership.internal.spi.DropReason;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackType;
 import io.membership.internal.wire.PacketCodec.PacketSink;
-import io.membership.internal.wire.msgpack.MsgpackType;
 
 /**
  * The decoding half of {@link PacketCodec}, with one method for each layer, from the

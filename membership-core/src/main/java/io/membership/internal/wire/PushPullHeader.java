@@ -1,9 +1,10 @@
 package io.membership.internal.wire;
 
-import io.membership.internal.wire.msgpack.MsgpackReader;
-import io.membership.internal.wire.msgpack.MsgpackWriter;
-import io.membership.internal.wire.msgpack.StructReader;
-import io.membership.internal.wire.msgpack.StructWriter;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackReader;
+import io.membership.internal.spi.msgpack.MsgpackWriter;
+import io.membership.internal.spi.msgpack.StructReader;
+import io.membership.internal.spi.msgpack.StructWriter;
 
 /**
  * The header of a push/pull, which precedes the nodes and the user state.

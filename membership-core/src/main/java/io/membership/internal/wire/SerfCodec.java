@@ -2,8 +2,10 @@ package io.membership.internal.wire;
 
 import java.util.Arrays;
 
-import io.membership.internal.wire.msgpack.MsgpackReader;
-import io.membership.internal.wire.msgpack.MsgpackWriter;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackReader;
+import io.membership.internal.spi.msgpack.MsgpackWriter;
 
 /**
  * Encodes and decodes one message of Serf: its type byte and its body. Produces the bytes

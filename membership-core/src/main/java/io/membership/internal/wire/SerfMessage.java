@@ -3,7 +3,7 @@ package io.membership.internal.wire;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

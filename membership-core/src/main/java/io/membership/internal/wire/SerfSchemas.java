@@ -4,6 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackReader;
+import io.membership.internal.spi.msgpack.MsgpackWriter;
+import io.membership.internal.spi.msgpack.StructReader;
+import io.membership.internal.spi.msgpack.StructWriter;
 import io.membership.internal.wire.SerfMessage.Event;
 import io.membership.internal.wire.SerfMessage.EventSlot;
 import io.membership.internal.wire.SerfMessage.Join;
@@ -17,10 +23,6 @@ import io.membership.internal.wire.SerfMessage.QueryResponse;
 import io.membership.internal.wire.SerfMessage.Relay;
 import io.membership.internal.wire.SerfMessage.TagFilter;
 import io.membership.internal.wire.SerfMessage.UserEvent;
-import io.membership.internal.wire.msgpack.MsgpackReader;
-import io.membership.internal.wire.msgpack.MsgpackWriter;
-import io.membership.internal.wire.msgpack.StructReader;
-import io.membership.internal.wire.msgpack.StructWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

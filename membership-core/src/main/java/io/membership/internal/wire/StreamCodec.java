@@ -6,6 +6,8 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 
 /**
  * Encodes and decodes the stream frames of one member: one message, and the layers around

@@ -1,9 +1,11 @@
 package io.membership.internal.wire;
 
 import io.membership.internal.runtime.FrameScanner;
-import io.membership.internal.wire.msgpack.MsgpackReader;
-import io.membership.internal.wire.msgpack.MsgpackScanner;
-import io.membership.internal.wire.msgpack.MsgpackType;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackReader;
+import io.membership.internal.spi.msgpack.MsgpackScanner;
+import io.membership.internal.spi.msgpack.MsgpackType;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,9 @@ package io.membership.internal.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-import io.membership.internal.wire.msgpack.MsgpackReader;
-import io.membership.internal.wire.msgpack.MsgpackWriter;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackReader;
+import io.membership.internal.spi.msgpack.MsgpackWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

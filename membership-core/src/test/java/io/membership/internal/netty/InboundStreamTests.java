@@ -9,11 +9,11 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.PacketProtocol;
-import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
 import io.membership.internal.runtime.TransportOptions;
-import io.membership.internal.wire.WireDrop;
+import io.membership.internal.spi.DropReason;
+import io.membership.internal.spi.WireDrop;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;

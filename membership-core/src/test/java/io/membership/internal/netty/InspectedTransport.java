@@ -11,9 +11,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 import io.membership.internal.runtime.Transport;
-import io.membership.internal.runtime.TransportFactory;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.runtime.stream.ByteBudget;
+import io.membership.internal.spi.TransportFactory;
 import io.membership.testing.Eventually;
 import io.membership.testing.PrivateFields;
 import io.netty.buffer.ByteBuf;

@@ -16,10 +16,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
-import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.spi.NodeRuntime;
 import io.membership.testing.Ports;
 import org.junit.jupiter.api.Test;
 

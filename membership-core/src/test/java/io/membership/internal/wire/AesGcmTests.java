@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Random;
 
 import io.membership.Keyring;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

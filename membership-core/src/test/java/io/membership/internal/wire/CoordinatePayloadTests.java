@@ -2,6 +2,7 @@ package io.membership.internal.wire;
 
 import java.util.HexFormat;
 
+import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -4,9 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.membership.internal.SafeText;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;
 import io.membership.testing.Property;
 import org.junit.jupiter.api.Tag;

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.membership.cluster.internal.AnnouncedTags;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;

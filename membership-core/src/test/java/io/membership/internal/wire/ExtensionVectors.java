@@ -1,5 +1,6 @@
 package io.membership.internal.wire;
 
+import io.membership.internal.spi.WireException;
 import io.membership.testing.GoldenVectors;
 
 /** The golden vectors of the protocol extensions. */

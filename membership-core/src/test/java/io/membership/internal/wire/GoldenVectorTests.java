@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.membership.internal.runtime.FrameScanner;
-import io.membership.internal.wire.msgpack.MsgpackReader;
-import io.membership.internal.wire.msgpack.MsgpackWriter;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackReader;
+import io.membership.internal.spi.msgpack.MsgpackWriter;
 import io.membership.testing.Json;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

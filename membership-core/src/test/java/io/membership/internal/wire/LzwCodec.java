@@ -2,6 +2,8 @@ package io.membership.internal.wire;
 
 import java.util.Arrays;
 
+import io.membership.internal.spi.WireException;
+
 /** Compresses and decompresses with a new encoder or decoder for each call. */
 final class LzwCodec {
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
 
+import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 
 import static io.membership.internal.wire.Fields.bytes;

@@ -3,7 +3,8 @@ package io.membership.internal.wire;
 import java.util.Arrays;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;

@@ -5,7 +5,7 @@ import io.membership.cluster.EventsConfig;
 import io.membership.cluster.QueryLimits;
 import io.membership.cluster.RetentionConfig;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import io.membership.spring.internal.properties.EventsProperties;
 import io.membership.spring.internal.properties.MembersProperties;
 import io.membership.spring.internal.properties.MembershipProperties;

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-import io.membership.internal.runtime.DaemonThreads;
+import io.membership.internal.spi.DaemonThreads;
 
 /**
  * Determines the name of this host. On Linux it is read from the kernel without DNS, so

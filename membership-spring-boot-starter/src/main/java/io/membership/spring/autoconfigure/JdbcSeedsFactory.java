@@ -8,13 +8,13 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.membership.ConfigException;
-import io.membership.internal.SettingRules;
-import io.membership.seeds.internal.AnnouncingSeedProvider;
-import io.membership.spring.internal.context.SeedProviderFactory;
+import io.membership.internal.spi.AnnouncingSeedProvider;
+import io.membership.internal.spi.SettingRules;
 import io.membership.spring.internal.jdbc.JdbcSeeds;
 import io.membership.spring.internal.jdbc.SeedSchema;
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.spring.internal.properties.SeedsProperties;
+import io.membership.spring.internal.spi.SeedProviderFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;

@@ -1,11 +1,11 @@
 package io.membership.spring.autoconfigure;
 
 import io.membership.gossip.Memberlist;
-import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.event.MembershipEventPublisher;
 import io.membership.spring.internal.event.ParentEventForwarder;
 import io.membership.spring.internal.handler.QueryThreads;
 import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.spring.internal.spi.ClusterRuntime;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;

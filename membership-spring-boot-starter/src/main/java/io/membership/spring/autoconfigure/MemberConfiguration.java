@@ -5,12 +5,12 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
-import io.membership.internal.runtime.TransportFactory;
-import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.internal.spi.TransportFactory;
 import io.membership.spring.internal.event.TransactionalListenerCheck;
 import io.membership.spring.internal.handler.IgnoredHandlerMethods;
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.spring.internal.properties.MembershipProperties.Protocol;
+import io.membership.spring.internal.spi.ClusterRuntime;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.NetworkConfig;
-import io.membership.gossip.internal.InternalMembership;
+import io.membership.internal.spi.InternalMembership;
 
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;

@@ -5,12 +5,12 @@ import io.membership.spring.ClusterTemplate;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.internal.DefaultClusterTemplate;
-import io.membership.spring.internal.PayloadConverter;
-import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.handler.HandlerMethodDispatcher;
 import io.membership.spring.internal.handler.QueryThreads;
-import io.membership.spring.internal.observation.MessageObserver;
 import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.spring.internal.spi.ClusterRuntime;
+import io.membership.spring.internal.spi.MessageObserver;
+import io.membership.spring.internal.spi.PayloadConverter;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;

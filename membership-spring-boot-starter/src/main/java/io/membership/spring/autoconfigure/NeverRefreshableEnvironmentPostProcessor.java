@@ -1,7 +1,7 @@
 package io.membership.spring.autoconfigure;
 
-import io.membership.spring.internal.context.NeverRefreshable;
 import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.spring.internal.spi.NeverRefreshable;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;

@@ -6,13 +6,13 @@ import java.util.List;
 
 import io.membership.gossip.SeedProvider;
 import io.membership.gossip.internal.JoinAddress;
+import io.membership.internal.spi.AnnouncingSeedProvider;
 import io.membership.seeds.DnsSeeds;
 import io.membership.seeds.FileSeeds;
-import io.membership.seeds.internal.AnnouncingSeedProvider;
-import io.membership.spring.internal.context.PropertyValues;
 import io.membership.spring.internal.lifecycle.JoinDiscovery;
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.spring.internal.properties.SeedsProperties;
+import io.membership.spring.internal.spi.PropertyValues;
 import org.jspecify.annotations.Nullable;
 
 /** Maps the properties under {@code seeds} to seed providers. */

@@ -1,7 +1,7 @@
 package io.membership.spring.autoconfigure;
 
 import io.membership.internal.netty.NettyTransportFactory;
-import io.membership.internal.runtime.DaemonThreads;
+import io.membership.internal.spi.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

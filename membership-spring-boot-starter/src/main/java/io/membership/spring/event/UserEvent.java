@@ -3,7 +3,7 @@ package io.membership.spring.event;
 import java.nio.charset.StandardCharsets;
 
 import io.membership.cluster.SerfEvent;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEvent;

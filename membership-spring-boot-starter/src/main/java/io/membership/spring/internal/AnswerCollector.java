@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.MessageType;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.TestApplications;

@@ -21,7 +21,7 @@ import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.OnQuery;

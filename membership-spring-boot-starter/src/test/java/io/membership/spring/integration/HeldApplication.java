@@ -2,7 +2,7 @@ package io.membership.spring.integration;
 
 import java.util.concurrent.CountDownLatch;
 
-import io.membership.spring.internal.lifecycle.LifecyclePhases;
+import io.membership.spring.internal.spi.LifecyclePhases;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

@@ -17,7 +17,7 @@ import io.membership.spring.OnUserEvent;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipMetricsAutoConfiguration;
 import io.membership.spring.autoconfigure.actuate.MembershipObservationAutoConfiguration;
-import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
 import io.membership.spring.observation.MessageProcessObservationContext;
 import io.membership.spring.observation.MessageProcessObservationConvention;

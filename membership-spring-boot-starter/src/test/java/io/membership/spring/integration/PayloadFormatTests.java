@@ -23,7 +23,7 @@ import io.membership.spring.OnQuery;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.QueryHandlerException;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.internal.PayloadConverter;
+import io.membership.spring.internal.spi.PayloadConverter;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 import io.membership.cluster.Cluster;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;

@@ -5,10 +5,10 @@ import java.util.function.Consumer;
 
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.internal.runtime.DropReason;
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.runtime.NodeRuntime;
-import io.membership.internal.runtime.RunningListeners;
+import io.membership.internal.spi.DropReason;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.RunningListeners;
 
 /**
  * The settings, runtime and metrics that all parts of a running member share.

@@ -18,7 +18,7 @@ import io.membership.cluster.internal.snapshot.Snapshot;
 import io.membership.cluster.internal.snapshot.SnapshotFile;
 import io.membership.cluster.internal.snapshot.SnapshotWriter;
 import io.membership.internal.FileProblem;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.cluster.EventsConfig;
 import io.membership.cluster.SerfEvent;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package io.membership.cluster.internal.base;
 
 import io.membership.cluster.SerfEvent;
-import io.membership.internal.runtime.Subscribers;
+import io.membership.internal.spi.Subscribers;
 
 /**
  * Delivers events to the snapshot and to the listeners. Confined to the event loop.

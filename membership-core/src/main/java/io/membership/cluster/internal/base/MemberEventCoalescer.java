@@ -9,7 +9,7 @@ import java.util.Map;
 
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,7 +7,7 @@ import java.util.function.IntSupplier;
 
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.gossip.internal.send.BroadcastQueue;
-import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.spi.RateLimit;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.membership.cluster.internal.config;
 import java.time.Duration;
 
 import io.membership.cluster.BroadcastLimits;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.immutables.value.Value;
 
 /** The values of {@link BroadcastLimits}. */

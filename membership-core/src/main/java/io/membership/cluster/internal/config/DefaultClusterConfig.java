@@ -5,8 +5,8 @@ import java.util.Map;
 
 import io.membership.ConfigException;
 import io.membership.cluster.ClusterConfig;
-import io.membership.internal.SettingRules;
 import io.membership.internal.SortedTags;
+import io.membership.internal.spi.SettingRules;
 import io.membership.internal.wire.Tags;
 import org.immutables.value.Value;
 

@@ -2,7 +2,7 @@ package io.membership.cluster.internal.config;
 
 import io.membership.ConfigException;
 import io.membership.cluster.EventsConfig;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.immutables.value.Value;
 
 /** The values of {@link EventsConfig}. */

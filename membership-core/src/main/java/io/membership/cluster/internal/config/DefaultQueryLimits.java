@@ -1,7 +1,7 @@
 package io.membership.cluster.internal.config;
 
 import io.membership.cluster.QueryLimits;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import io.membership.internal.wire.MessageLimits;
 import org.immutables.value.Value;
 

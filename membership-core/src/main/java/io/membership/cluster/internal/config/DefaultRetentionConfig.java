@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import io.membership.cluster.ReconnectTimeoutOverride;
 import io.membership.cluster.RetentionConfig;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.immutables.value.Value;
 
 /** The values of {@link RetentionConfig}. */

@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
+import io.membership.internal.spi.Coordinate;
+
 /**
  * Learns the local member's coordinate from measured round trips, with the adaptive
  * timestep (section 2.5) and height vectors (section 5.4) of Dabek et al., <i>Vivaldi: A

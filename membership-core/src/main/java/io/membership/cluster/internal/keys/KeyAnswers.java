@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 import io.membership.cluster.keys.KeyResult;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
-import io.membership.internal.wire.WireException;
 
 /**
  * The answers to one key request, member by member. Immutable.

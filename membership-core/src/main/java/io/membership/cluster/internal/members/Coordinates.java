@@ -7,12 +7,12 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.internal.coordinate.Vivaldi;
 import io.membership.gossip.Member;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.Coordinate;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.CoordinatePayload;
-import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

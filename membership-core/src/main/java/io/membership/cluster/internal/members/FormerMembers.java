@@ -3,7 +3,7 @@ package io.membership.cluster.internal.members;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,8 @@ package io.membership.cluster.internal.members;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.membership.internal.SafeText;
-import io.membership.internal.Secrets;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.Secrets;
 
 /** Formats tags for logging: sorted, masked and escaped. */
 final class LoggedTags {

@@ -7,8 +7,8 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.base.EventDispatcher;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.MemberDetails;
 import org.jspecify.annotations.Nullable;
 
 /**

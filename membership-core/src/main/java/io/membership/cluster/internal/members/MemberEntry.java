@@ -8,7 +8,7 @@ import java.util.Map;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.gossip.Member;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,8 +5,8 @@ import java.time.Duration;
 import io.membership.MemberStatus;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.ReconnectTimeoutOverride;
-import io.membership.internal.SafeText;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.SettingRules;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

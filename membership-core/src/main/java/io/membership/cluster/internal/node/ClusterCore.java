@@ -21,16 +21,16 @@ import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.UserDelegate;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.LayerContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
-import io.membership.internal.runtime.LoopCalls;
-import io.membership.internal.runtime.Mailbox;
-import io.membership.internal.runtime.MailboxMetrics;
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.runtime.NodeRuntime;
-import io.membership.internal.runtime.RunningListeners;
-import io.membership.internal.runtime.Subscribers;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.LoopCalls;
+import io.membership.internal.spi.Mailbox;
+import io.membership.internal.spi.MailboxMetrics;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.RunningListeners;
+import io.membership.internal.spi.Subscribers;
 import org.jspecify.annotations.Nullable;
 
 /**

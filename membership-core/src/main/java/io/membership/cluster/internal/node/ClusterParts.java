@@ -9,7 +9,6 @@ import io.membership.ClusterMember;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics.Counter;
-import io.membership.cluster.internal.ViewReport;
 import io.membership.cluster.internal.base.Broadcasts;
 import io.membership.cluster.internal.base.Clocks;
 import io.membership.cluster.internal.base.ClusterContext;
@@ -38,10 +37,11 @@ import io.membership.cluster.internal.query.PendingQueries;
 import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.QuerySender;
 import io.membership.cluster.internal.query.Replies;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.node.LayerContext;
-import io.membership.internal.runtime.LoopCalls;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.LoopCalls;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.ViewReport;
 import org.jspecify.annotations.Nullable;
 
 /**

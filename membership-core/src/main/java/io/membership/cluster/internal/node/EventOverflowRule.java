@@ -8,7 +8,7 @@ import io.membership.MemberChange;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.query.IncomingQuery;
 import io.membership.gossip.internal.delegate.Notice;
-import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.spi.Mailbox;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,8 +8,8 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.members.Intents;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.LoopCalls;
 
 /**
  * Joins other members at the application's request, and announces this member after every

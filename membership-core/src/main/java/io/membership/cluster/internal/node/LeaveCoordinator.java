@@ -8,15 +8,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.LifecycleState;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.members.Intents;
 import io.membership.gossip.internal.node.LayerContext;
 import io.membership.gossip.internal.rules.MessageChecks;
-import io.membership.internal.SafeText;
-import io.membership.internal.runtime.LoopCalls;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.LoopCalls;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,8 +7,8 @@ import io.membership.cluster.internal.base.ClusterSnapshot;
 import io.membership.cluster.internal.base.Lifecycle;
 import io.membership.cluster.internal.base.LocalTags;
 import io.membership.cluster.internal.members.ClusterView;
-import io.membership.internal.runtime.LoopCalls;
-import io.membership.internal.runtime.Subscribers;
+import io.membership.internal.spi.LoopCalls;
+import io.membership.internal.spi.Subscribers;
 
 /**
  * The parts that exist from a member's creation and survive restarts.

@@ -12,11 +12,11 @@ import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.cluster.internal.events.UserEvents;
 import io.membership.cluster.internal.members.IntentRules;
 import io.membership.cluster.internal.members.Members;
-import io.membership.gossip.internal.GossipDrop;
-import io.membership.internal.runtime.DropReason;
+import io.membership.internal.spi.DropReason;
+import io.membership.internal.spi.GossipDrop;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
-import io.membership.internal.wire.WireException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

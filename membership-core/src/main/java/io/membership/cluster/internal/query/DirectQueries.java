@@ -8,8 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 import io.membership.gossip.internal.rules.MessageChecks;
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.RateLimit;
 import io.membership.internal.wire.SerfMessage;
 import org.jspecify.annotations.Nullable;
 

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongFunction;
 
 import io.membership.cluster.internal.base.ClusterContext;
-import io.membership.gossip.internal.Transfer;
 import io.membership.gossip.internal.send.Links;
+import io.membership.internal.spi.Transfer;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 

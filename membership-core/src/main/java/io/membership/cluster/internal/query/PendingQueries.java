@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import io.membership.internal.wire.SerfMessage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -8,11 +8,11 @@ import java.util.TreeMap;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.membership.cluster.QueryRequest;
-import io.membership.internal.RegexCost;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.RegexCost;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
-import io.membership.internal.wire.WireException;
 
 /**
  * Filters that select the members that answer a query. All filters must match; an invalid

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LamportBuffer;
 import io.membership.cluster.internal.base.SerfBroadcastQueue;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.MemoryBudget;
 
 /**
  * Limits this member's broadcast queries in flight. An unlimited burst would overrun the

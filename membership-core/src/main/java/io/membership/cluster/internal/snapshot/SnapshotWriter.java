@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
 import io.membership.internal.FileProblem;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.NodeRuntime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 import io.membership.Addresses;
-import io.membership.internal.SafeText;
 import io.membership.internal.runtime.HostNetwork;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.List;
 
 import io.membership.TlsEngines;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why a certificate is rejected. Pure functions. */

@@ -2,10 +2,10 @@ package io.membership.gossip.internal.advice;
 
 import java.util.Map;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.Tags;
-import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.membership.gossip.internal.config;
 import java.time.Duration;
 
 import io.membership.gossip.MemberTableConfig;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.immutables.value.Value;
 
 /** The values of {@link MemberTableConfig}. */

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 
 import io.membership.ConfigException;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.internal.SafeText;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.SettingRules;
 import org.immutables.value.Value;
 
 /** The values of {@link MemberlistConfig}. */

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 
 import io.membership.ConfigException;
 import io.membership.gossip.NetworkConfig;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.immutables.value.Value;
 
 /** The values of {@link NetworkConfig}. */

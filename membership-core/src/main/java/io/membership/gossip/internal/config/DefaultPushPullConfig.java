@@ -3,7 +3,7 @@ package io.membership.gossip.internal.config;
 import java.time.Duration;
 
 import io.membership.gossip.PushPullConfig;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.immutables.value.Value;
 
 /** The values of {@link PushPullConfig}. */

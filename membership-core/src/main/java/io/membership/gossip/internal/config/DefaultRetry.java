@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import io.membership.ConfigException;
 import io.membership.gossip.SeedsConfig.Retry;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.immutables.value.Value;
 
 /** The values of {@link Retry}. */

@@ -6,7 +6,7 @@ import java.util.List;
 import io.membership.ConfigException;
 import io.membership.gossip.SeedsConfig;
 import io.membership.gossip.internal.JoinAddress;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.immutables.value.Value;
 
 /** The values of {@link SeedsConfig}. */

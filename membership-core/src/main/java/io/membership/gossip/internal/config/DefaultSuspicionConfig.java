@@ -1,7 +1,7 @@
 package io.membership.gossip.internal.config;
 
 import io.membership.gossip.SuspicionConfig;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.immutables.value.Value;
 
 /** The values of {@link SuspicionConfig}. */

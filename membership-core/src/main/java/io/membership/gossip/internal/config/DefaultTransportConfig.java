@@ -6,7 +6,7 @@ import java.util.List;
 import io.membership.ConfigException;
 import io.membership.PacketProtocol;
 import io.membership.gossip.TransportConfig;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.immutables.value.Value;
 
 /** The values of {@link TransportConfig}. */

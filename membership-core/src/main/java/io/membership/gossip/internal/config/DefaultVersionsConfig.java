@@ -3,7 +3,7 @@ package io.membership.gossip.internal.config;
 import io.membership.ConfigException;
 import io.membership.ProtocolVersions;
 import io.membership.gossip.VersionsConfig;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.immutables.value.Value;
 
 /** The values of {@link VersionsConfig}. */

@@ -3,10 +3,10 @@ package io.membership.gossip.internal.context;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.AddressStatus;
 import io.membership.gossip.internal.MemberlistMetrics;
-import io.membership.internal.runtime.BacklogCounter;
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.runtime.NodeRuntime;
-import io.membership.internal.runtime.RunningListeners;
+import io.membership.internal.spi.BacklogCounter;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.RunningListeners;
 
 /**
  * The context shared by all parts of one member. A part receives all other dependencies

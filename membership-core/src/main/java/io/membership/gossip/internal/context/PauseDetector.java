@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 import io.membership.gossip.internal.MemberlistMetrics;
-import io.membership.internal.runtime.Cancellable;
-import io.membership.internal.runtime.NodeRuntime;
-import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.spi.Cancellable;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -3,7 +3,7 @@ package io.membership.gossip.internal.delegate;
 import io.membership.MemberChange;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistEvent;
-import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.spi.Mailbox;
 import org.jspecify.annotations.Nullable;
 
 /** A notification for the application or the protocol above. */

@@ -5,9 +5,9 @@ import java.time.Duration;
 import io.membership.gossip.GossipObserver;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
-import io.membership.internal.runtime.Mailbox;
-import io.membership.internal.runtime.MailboxMetrics;
-import io.membership.internal.runtime.RunningListeners;
+import io.membership.internal.spi.Mailbox;
+import io.membership.internal.spi.MailboxMetrics;
+import io.membership.internal.spi.RunningListeners;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 
 import io.membership.gossip.UserDelegate;
 import io.membership.gossip.internal.context.NodeContext;
-import io.membership.internal.SafeText;
 import io.membership.internal.runtime.AsyncCall;
-import io.membership.internal.runtime.Cancellable;
+import io.membership.internal.spi.Cancellable;
+import io.membership.internal.spi.SafeText;
 import io.membership.internal.wire.MessageLimits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -6,9 +6,9 @@ import java.util.function.Supplier;
 
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.node.ProtocolLayer;
-import io.membership.internal.SafeText;
-import io.membership.internal.runtime.LimitedExecutor;
-import io.membership.internal.runtime.RunningListeners;
+import io.membership.internal.spi.LimitedExecutor;
+import io.membership.internal.spi.RunningListeners;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -11,7 +11,7 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.HostNetwork;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.NodeRuntime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

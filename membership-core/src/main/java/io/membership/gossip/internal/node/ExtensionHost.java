@@ -13,9 +13,11 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Links;
 import io.membership.gossip.internal.sync.Arrival;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.runtime.LoopCalls;
-import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.spi.ChannelSupport;
+import io.membership.internal.spi.LoopCalls;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.ProtocolExtension;
 import io.membership.internal.wire.Message;
 
 /**

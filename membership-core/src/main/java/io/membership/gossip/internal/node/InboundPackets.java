@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 
 import io.membership.Addresses;
-import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
@@ -14,12 +13,14 @@ import io.membership.gossip.internal.send.AckHandlers;
 import io.membership.gossip.internal.send.Recipient;
 import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.Reachability;
-import io.membership.internal.runtime.DropReason;
+import io.membership.internal.spi.DropReason;
+import io.membership.internal.spi.ExtensionHandler;
+import io.membership.internal.spi.GossipDrop;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.PacketCodec;
-import io.membership.internal.wire.WireDrop;
-import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**

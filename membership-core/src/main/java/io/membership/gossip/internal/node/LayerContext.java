@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.context.PauseDetector;
 import io.membership.gossip.internal.send.BroadcastQueues;
@@ -19,8 +18,10 @@ import io.membership.gossip.internal.send.Links;
 import io.membership.gossip.internal.state.NameHolderCheck;
 import io.membership.gossip.internal.sync.Arrival;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.runtime.BacklogCounter;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.BacklogCounter;
+import io.membership.internal.spi.ChannelSupport;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.MemoryBudget;
 
 /** The parts of a member that its {@link ProtocolLayer} may use. */
 public final class LayerContext {

@@ -5,9 +5,9 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.sync.Reconnector;
-import io.membership.internal.runtime.MailboxMetrics;
-import io.membership.internal.runtime.NodeRuntime;
-import io.membership.internal.runtime.RunningListeners;
+import io.membership.internal.spi.MailboxMetrics;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.RunningListeners;
 
 /**
  * A protocol layered on gossip, as Serf is on memberlist. Unlike an application's

@@ -8,7 +8,7 @@ import java.time.Duration;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.spi.ByteWriter;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 

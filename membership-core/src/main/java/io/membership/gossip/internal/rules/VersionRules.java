@@ -4,7 +4,7 @@ import java.util.List;
 
 import io.membership.ProtocolVersions;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StatusCodes;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.membership.gossip.internal.send;
 import java.util.HashMap;
 import java.util.Map;
 
-import io.membership.internal.runtime.LruMap;
+import io.membership.internal.spi.LruMap;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,8 +16,8 @@ import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.QueueKind;
 import io.membership.gossip.internal.rules.Formulas;
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.RateLimit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

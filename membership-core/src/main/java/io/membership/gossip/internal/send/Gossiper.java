@@ -10,7 +10,7 @@ import io.membership.gossip.GossipConfig;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.runtime.LruMap;
+import io.membership.internal.spi.LruMap;
 
 /**
  * Sends queued broadcasts to a few random members in every gossip interval, including

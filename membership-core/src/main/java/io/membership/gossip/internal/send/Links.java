@@ -7,13 +7,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
-import io.membership.gossip.internal.Transfer;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.runtime.MemoryBudget;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.Transport.LinkTransfer;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.Transfer;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.PacketCodec;

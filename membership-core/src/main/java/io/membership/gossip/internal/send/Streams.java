@@ -11,11 +11,11 @@ import java.util.function.Consumer;
 
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
-import io.membership.internal.SafeText;
 import io.membership.internal.runtime.FrameRefusedException;
-import io.membership.internal.runtime.LimitedExecutor;
-import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.spi.LimitedExecutor;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.SafeText;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StreamCodec;
 import org.jspecify.annotations.Nullable;

@@ -9,7 +9,7 @@ import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.spi.RateLimit;
 import io.membership.internal.wire.Message;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -12,7 +12,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.advice.RefusalAdvice;
 import io.membership.gossip.internal.send.Streams;
-import io.membership.internal.runtime.LruMap;
+import io.membership.internal.spi.LruMap;
 import org.jspecify.annotations.Nullable;
 
 /**

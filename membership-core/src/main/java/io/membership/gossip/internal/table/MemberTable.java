@@ -25,7 +25,7 @@ import io.membership.ProtocolVersions;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.rules.VersionRules;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 

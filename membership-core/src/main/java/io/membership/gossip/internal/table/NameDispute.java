@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Arrays;
 
-import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.spi.RateLimit;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 

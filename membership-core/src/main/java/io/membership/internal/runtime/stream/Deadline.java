@@ -1,7 +1,7 @@
 package io.membership.internal.runtime.stream;
 
-import io.membership.internal.runtime.Cancellable;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.Cancellable;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /** A timeout that is cheap to postpone. Confined to the event loop. */

@@ -10,11 +10,11 @@ import java.time.Duration;
 import java.util.Objects;
 
 import io.membership.Addresses;
-import io.membership.internal.runtime.Cancellable;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.Transport.ExchangeCallback;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.spi.Cancellable;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,12 +10,12 @@ import java.util.function.BooleanSupplier;
 
 import io.membership.Addresses;
 import io.membership.internal.runtime.FrameScanner;
-import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport.ExchangeCallback;
 import io.membership.internal.runtime.Transport.LinkTransfer;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,8 +16,8 @@ import io.membership.cluster.EventsConfig.Coalescing;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.cluster.internal.config.ImmutableCoalescing;
-import io.membership.internal.MemberDetails;
 import io.membership.internal.runtime.ManualRuntime;
+import io.membership.internal.spi.MemberDetails;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import io.membership.cluster.internal.base.LamportBuffer.Slot;
 import io.membership.cluster.internal.base.LamportBuffer.Verdict;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.MemoryBudget;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,7 @@ import java.util.function.IntBinaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
+import io.membership.internal.spi.Coordinate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

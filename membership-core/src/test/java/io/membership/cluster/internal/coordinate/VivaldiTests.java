@@ -8,6 +8,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
+import io.membership.internal.spi.Coordinate;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
 import org.junit.jupiter.api.Tag;

@@ -9,7 +9,7 @@ import java.util.Set;
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterScenario;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import io.membership.cluster.internal.members.IntentBuffer.Intent;
 import io.membership.cluster.internal.members.IntentBuffer.Type;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.MemoryBudget;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -9,11 +9,11 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.JoinResult;
-import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
-import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.TransportFactory;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Test;

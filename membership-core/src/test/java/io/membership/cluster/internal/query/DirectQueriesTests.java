@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.membership.cluster.internal.query.DirectQueries.Verdict;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.wire.SerfMessage;
 import org.junit.jupiter.api.Test;
 

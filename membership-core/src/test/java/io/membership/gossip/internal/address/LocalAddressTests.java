@@ -10,7 +10,7 @@ import io.membership.gossip.FakeNetwork;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.config.DefaultNetworkConfig;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

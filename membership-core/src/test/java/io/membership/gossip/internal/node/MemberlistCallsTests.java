@@ -17,7 +17,7 @@ import io.membership.gossip.MemberlistEvent;
 import io.membership.gossip.MemberlistListener;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
-import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;

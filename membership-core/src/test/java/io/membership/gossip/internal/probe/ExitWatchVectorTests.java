@@ -1,9 +1,9 @@
 package io.membership.gossip.internal.probe;
 
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.ExtensionVectors;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
-import io.membership.internal.wire.WireException;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

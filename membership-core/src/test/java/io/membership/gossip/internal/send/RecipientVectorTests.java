@@ -1,7 +1,7 @@
 package io.membership.gossip.internal.send;
 
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.ExtensionVectors;
-import io.membership.internal.wire.WireException;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

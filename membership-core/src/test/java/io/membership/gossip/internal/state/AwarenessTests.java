@@ -1,7 +1,7 @@
 package io.membership.gossip.internal.state;
 
 import io.membership.gossip.internal.MemberlistMetrics;
-import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.spi.MailboxMetrics;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.gossip.Memberlists;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;

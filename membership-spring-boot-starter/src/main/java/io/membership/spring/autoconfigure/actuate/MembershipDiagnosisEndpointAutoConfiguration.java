@@ -2,7 +2,7 @@ package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.actuate.ClusterDiagnosisEndpoint;
-import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.spi.ClusterRuntime;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;

@@ -5,7 +5,7 @@ import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.actuate.ClusterEndpoint;
 import io.membership.spring.internal.actuate.ClusterEndpointWebExtension;
 import io.membership.spring.internal.actuate.TagSanitizer;
-import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.spi.ClusterRuntime;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;

@@ -2,7 +2,7 @@ package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.actuate.ClusterHealthIndicator;
-import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.spi.ClusterRuntime;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

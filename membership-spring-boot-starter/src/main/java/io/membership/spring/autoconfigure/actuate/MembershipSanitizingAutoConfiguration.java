@@ -3,7 +3,7 @@ package io.membership.spring.autoconfigure.actuate;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-import io.membership.internal.Secrets;
+import io.membership.internal.spi.Secrets;
 
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -1,9 +1,9 @@
 package io.membership.spring.autoconfigure.cloud;
 
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.context.PropertyRefresher;
 import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.spring.internal.spi.ClusterRuntime;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

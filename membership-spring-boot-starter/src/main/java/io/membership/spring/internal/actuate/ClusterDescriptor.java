@@ -11,11 +11,11 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.gossip.Member;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.QueueKind;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.spring.actuate.ClusterEndpointContributor;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

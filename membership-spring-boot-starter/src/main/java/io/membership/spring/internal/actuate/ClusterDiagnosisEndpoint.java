@@ -11,7 +11,8 @@ import java.util.Optional;
 
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.Memberlist;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.EndpointFutures;
+import io.membership.spring.internal.spi.LocalNode;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;

@@ -14,7 +14,9 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.internal.SortedTags;
 import io.membership.spring.actuate.ClusterEndpointContributor;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.BadRequestException;
+import io.membership.spring.internal.spi.EndpointFutures;
+import io.membership.spring.internal.spi.LocalNode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;

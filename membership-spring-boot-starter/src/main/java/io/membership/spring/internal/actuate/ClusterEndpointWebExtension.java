@@ -18,6 +18,11 @@ import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.gossip.JoinResult;
 import io.membership.spring.internal.DefaultClusterTemplate;
 import io.membership.spring.internal.TagExpressions;
+import io.membership.spring.internal.spi.BadRequestException;
+import io.membership.spring.internal.spi.DurationField;
+import io.membership.spring.internal.spi.EndpointFutures;
+import io.membership.spring.internal.spi.EndpointResponses;
+import io.membership.spring.internal.spi.ErrorDescriptor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;

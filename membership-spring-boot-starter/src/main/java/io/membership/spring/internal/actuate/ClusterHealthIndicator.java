@@ -6,11 +6,11 @@ import java.util.function.LongSupplier;
 import io.membership.MemberStatus;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.internal.ClusterMetrics.Counter;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
-import io.membership.spring.internal.LocalNode;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.spring.internal.spi.LocalNode;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;

@@ -5,7 +5,7 @@ import java.util.Map;
 
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.actuate.info.Info;

@@ -11,6 +11,10 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.cluster.keys.KeyRotation;
+import io.membership.spring.internal.spi.BadRequestException;
+import io.membership.spring.internal.spi.EndpointFutures;
+import io.membership.spring.internal.spi.EndpointResponses;
+import io.membership.spring.internal.spi.ErrorDescriptor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;

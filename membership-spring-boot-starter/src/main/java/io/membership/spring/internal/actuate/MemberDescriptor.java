@@ -11,8 +11,8 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.gossip.Member;
-import io.membership.internal.MemberDetails;
-import io.membership.spring.internal.LocalNode;
+import io.membership.internal.spi.MemberDetails;
+import io.membership.spring.internal.spi.LocalNode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

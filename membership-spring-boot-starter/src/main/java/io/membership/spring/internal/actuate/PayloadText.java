@@ -5,7 +5,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
-import io.membership.internal.Secrets;
+import io.membership.internal.spi.Secrets;
 
 /**
  * Bytes in displayable form: as text, or in Base64 if they are not UTF-8.

@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 
 import io.membership.ConfigException;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 
 /** Parses the text of an address property. */
 public final class AddressProperty {

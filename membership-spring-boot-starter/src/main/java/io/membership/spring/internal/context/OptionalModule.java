@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.ConfigException;
+import io.membership.spring.internal.spi.PropertyValues;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;

@@ -27,7 +27,7 @@ public final class PropertyBindHandler extends AbstractBindHandler {
 
 	private boolean active;
 
-	PropertyBindHandler(BindHandler parent) {
+	public PropertyBindHandler(BindHandler parent) {
 		super(parent);
 	}
 

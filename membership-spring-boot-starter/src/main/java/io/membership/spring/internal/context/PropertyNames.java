@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 import io.membership.ConfigException;
+import io.membership.spring.internal.spi.PropertyValues;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 
 import io.membership.ConfigException;
 import io.membership.cluster.Cluster;
-import io.membership.spring.internal.LocalNode;
 import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.spring.internal.spi.LocalNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

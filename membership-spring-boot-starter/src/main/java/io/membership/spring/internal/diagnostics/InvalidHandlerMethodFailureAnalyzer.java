@@ -1,6 +1,6 @@
 package io.membership.spring.internal.diagnostics;
 
-import io.membership.spring.internal.handler.InvalidHandlerMethodException;
+import io.membership.spring.internal.spi.InvalidHandlerMethodException;
 
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;

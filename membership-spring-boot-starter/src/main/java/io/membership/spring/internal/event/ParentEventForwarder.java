@@ -2,8 +2,9 @@ package io.membership.spring.internal.event;
 
 import io.membership.Subscription;
 import io.membership.spring.event.UserEvent;
-import io.membership.spring.internal.ContextSubscriber;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.ContextSubscriber;
+import io.membership.spring.internal.spi.LocalNode;
+import io.membership.spring.internal.spi.ModuleEvent;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.context.ApplicationEvent;

@@ -4,9 +4,10 @@ import java.lang.reflect.Method;
 import java.util.List;
 
 import io.membership.spring.event.MemberEvent;
-import io.membership.spring.internal.handler.HandlerMethods;
-import io.membership.spring.internal.handler.InvalidHandlerMethodException;
-import io.membership.spring.internal.handler.ListenerMethods;
+import io.membership.spring.internal.spi.HandlerMethods;
+import io.membership.spring.internal.spi.InvalidHandlerMethodException;
+import io.membership.spring.internal.spi.ListenerMethods;
+import io.membership.spring.internal.spi.ModuleEvent;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;

@@ -20,7 +20,7 @@ import org.springframework.util.ClassUtils;
  * Adapts asynchronous results: a {@link CompletionStage}, and types that
  * {@link ReactiveAdapterRegistry} knows as having at most one value, such as a Mono.
  */
-final class AsyncResult {
+public final class AsyncResult {
 
 	private static final String PUBLISHER_CLASS_NAME = "org.reactivestreams.Publisher";
 
@@ -33,7 +33,7 @@ final class AsyncResult {
 	/**
 	 * Returns the type of the value, or the type itself if its value is not asynchronous.
 	 */
-	static ResolvableType valueType(ResolvableType type) {
+	public static ResolvableType valueType(ResolvableType type) {
 		ReactiveAdapter adapter = findReactiveAdapter(type.toClass());
 		if (CompletionStage.class.isAssignableFrom(type.toClass())) {
 			return valueType(type.as(CompletionStage.class).getGeneric());

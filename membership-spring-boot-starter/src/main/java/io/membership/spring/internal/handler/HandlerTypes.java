@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.membership.spring.internal.spi.SuspendingFunctions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.KotlinDetector;
@@ -21,9 +22,9 @@ import org.springframework.util.ClassUtils;
  * Resolves the declared types of a method against its bean, so handlers can be in a
  * generic base class or interface.
  */
-record HandlerTypes(Method method, ResolvableType beanType) {
+public record HandlerTypes(Method method, ResolvableType beanType) {
 
-	HandlerTypes {
+	public HandlerTypes {
 		method = findGenericDeclaration(method, beanType.toClass());
 	}
 
@@ -44,7 +45,7 @@ record HandlerTypes(Method method, ResolvableType beanType) {
 	 * @param type class of the bean
 	 * @param defined type in the bean definition, or {@code null} if there is none
 	 */
-	static ResolvableType resolveBeanType(Class<?> type, @Nullable ResolvableType defined) {
+	public static ResolvableType resolveBeanType(Class<?> type, @Nullable ResolvableType defined) {
 		ResolvableType own = ResolvableType.forClass(type);
 		Class<?> raw = (defined != null) ? defined.resolve() : null;
 		if (defined == null || raw == null || !defined.hasGenerics() || !raw.isAssignableFrom(type)) {
@@ -70,13 +71,13 @@ record HandlerTypes(Method method, ResolvableType beanType) {
 		return ResolvableType.forClassWithGenerics(type, generics);
 	}
 
-	List<ResolvableType> parameterTypes() {
+	public List<ResolvableType> parameterTypes() {
 		// The last parameter of a suspending function is its continuation.
 		int count = this.method.getParameterCount() - (KotlinDetector.isSuspendingFunction(this.method) ? 1 : 0);
 		return IntStream.range(0, count).mapToObj(this::parameterOrReturnTypeAt).toList();
 	}
 
-	ResolvableType returnType() {
+	public ResolvableType returnType() {
 		return SuspendingFunctions.returnsNothing(this.method) ? ResolvableType.forClass(void.class)
 				: parameterOrReturnTypeAt(-1);
 	}
@@ -91,7 +92,7 @@ record HandlerTypes(Method method, ResolvableType beanType) {
 	 * @return the type, or {@code null} if the bean does not declare the class of a
 	 * variable
 	 */
-	static @Nullable Type resolveTypeVariables(ResolvableType type) {
+	public static @Nullable Type resolveTypeVariables(ResolvableType type) {
 		return resolveTypeVariables(type, new HashSet<>());
 	}
 

@@ -9,7 +9,9 @@ import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
-import io.membership.spring.internal.PayloadConverter;
+import io.membership.spring.internal.spi.HandlerMethod;
+import io.membership.spring.internal.spi.HandlerMethods;
+import io.membership.spring.internal.spi.PayloadConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

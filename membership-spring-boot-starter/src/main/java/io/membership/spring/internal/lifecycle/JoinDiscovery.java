@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import io.membership.gossip.SeedProvider;
-import io.membership.gossip.internal.CompositeSeedProvider;
-import io.membership.seeds.internal.AnnouncingSeedProvider;
+import io.membership.internal.spi.AnnouncingSeedProvider;
+import io.membership.internal.spi.CompositeSeedProvider;
 
 /**
  * Lists the seed providers of a member, and announces it through those that need it.

@@ -2,6 +2,10 @@ package io.membership.spring.internal.lifecycle;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.spring.internal.spi.LifecyclePhases;
+import io.membership.spring.internal.spi.MemberLeave;
+import io.membership.spring.internal.spi.MembershipLifecycle;
+
 /**
  * Completes the leave that {@link MembershipLeaveLifecycle} has announced, after the web
  * servers have stopped and {@link PendingWorkLifecycle} has waited for tasks and queries.

@@ -1,8 +1,8 @@
 package io.membership.spring.internal.lifecycle;
 
 import io.membership.cluster.LifecycleState;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.spring.internal.LocalNode;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.spring.internal.spi.LocalNode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

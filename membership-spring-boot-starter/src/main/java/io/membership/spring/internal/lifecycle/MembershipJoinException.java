@@ -14,7 +14,7 @@ public final class MembershipJoinException extends RuntimeException {
 
 	private final String action;
 
-	MembershipJoinException(String message, String action) {
+	public MembershipJoinException(String message, String action) {
 		super(message);
 		this.action = action;
 	}

@@ -6,8 +6,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
-import io.membership.internal.runtime.RunningListeners;
+import io.membership.internal.spi.RunningListeners;
 import io.membership.spring.internal.handler.HandlerMethodDispatcher;
+import io.membership.spring.internal.spi.LifecyclePhases;
+import io.membership.spring.internal.spi.MembershipLifecycle;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;

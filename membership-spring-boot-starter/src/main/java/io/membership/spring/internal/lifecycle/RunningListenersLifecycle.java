@@ -3,7 +3,9 @@ package io.membership.spring.internal.lifecycle;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.internal.runtime.RunningListeners;
+import io.membership.internal.spi.RunningListeners;
+import io.membership.spring.internal.spi.LifecyclePhases;
+import io.membership.spring.internal.spi.MembershipLifecycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

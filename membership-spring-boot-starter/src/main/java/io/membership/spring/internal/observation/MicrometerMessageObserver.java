@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.membership.cluster.PendingQuery;
+import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
 import io.membership.spring.observation.DefaultMessageSendObservationConvention;
 import io.membership.spring.observation.MembershipObservation;

@@ -9,13 +9,13 @@ import io.membership.MemberStatus;
 import io.membership.cluster.ClusterFixture;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Member;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.gossip.internal.AddressStatus;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.spring.internal.LocalNode;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.spring.internal.spi.LocalNode;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.health.contributor.Health;

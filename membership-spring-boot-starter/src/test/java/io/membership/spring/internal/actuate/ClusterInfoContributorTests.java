@@ -8,7 +8,7 @@ import io.membership.Keyring;
 import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.actuate.info.Info;

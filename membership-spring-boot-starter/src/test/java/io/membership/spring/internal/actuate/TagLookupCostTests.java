@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
-import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.autoconfigure.actuate.MembershipSanitizingAutoConfiguration;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

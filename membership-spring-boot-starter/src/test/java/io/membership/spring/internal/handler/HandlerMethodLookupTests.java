@@ -7,6 +7,7 @@ import java.util.List;
 
 import ch.qos.logback.classic.Level;
 import io.membership.spring.OnUserEvent;
+import io.membership.spring.internal.spi.HandlerMethods;
 import io.membership.testing.OptionalDependencyUser;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import io.membership.cluster.internal.DispatchedQuery;
-import io.membership.internal.runtime.RunningListeners;
+import io.membership.internal.spi.RunningListeners;
 import io.membership.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

@@ -10,8 +10,8 @@ import io.membership.Addresses;
 import io.membership.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.internal.context.ClusterRuntime;
 import io.membership.spring.internal.metrics.ClusterMeters;
+import io.membership.spring.internal.spi.ClusterRuntime;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.cluster.LifecycleState;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.spring.internal.LocalNode;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.spring.internal.spi.LocalNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -16,11 +16,13 @@ import io.membership.gossip.ArrivalState;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
-import io.membership.gossip.internal.ArrivalSteps;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.sync.Arrival;
-import io.membership.seeds.internal.AnnouncingSeedProvider;
-import io.membership.spring.internal.LocalNode;
+import io.membership.internal.spi.AnnouncingSeedProvider;
+import io.membership.internal.spi.ArrivalSteps;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.spring.internal.spi.LifecyclePhases;
+import io.membership.spring.internal.spi.LocalNode;
+import io.membership.spring.internal.spi.MemberLeave;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 

@@ -2,8 +2,8 @@ package io.membership.bus;
 
 import java.util.Map;
 
-import io.membership.internal.SafeText;
-import io.membership.spring.internal.event.ModuleEvent;
+import io.membership.internal.spi.SafeText;
+import io.membership.spring.internal.spi.ModuleEvent;
 
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.core.ResolvableType;

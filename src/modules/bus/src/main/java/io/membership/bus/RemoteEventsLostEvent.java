@@ -1,7 +1,7 @@
 package io.membership.bus;
 
-import io.membership.internal.SafeText;
-import io.membership.spring.internal.event.ModuleEvent;
+import io.membership.internal.spi.SafeText;
+import io.membership.spring.internal.spi.ModuleEvent;
 
 import org.springframework.context.ApplicationEvent;
 

@@ -11,8 +11,8 @@ import io.membership.bus.internal.RemoteEvents;
 import io.membership.bus.internal.SimulatedApplications;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.internal.PayloadConverter;
-import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.spi.MessageObserver;
+import io.membership.spring.internal.spi.PayloadConverter;
 import io.membership.testing.GoldenVectors;
 import org.junit.jupiter.api.Test;
 

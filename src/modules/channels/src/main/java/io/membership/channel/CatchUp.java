@@ -6,13 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
 import io.membership.ClusterMember;
-import io.membership.gossip.internal.ArrivalException;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.node.ExtensionHost;
-import io.membership.internal.SafeText;
-import io.membership.internal.runtime.Cancellable;
-import io.membership.internal.runtime.NodeRuntime;
-import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.spi.ArrivalException;
+import io.membership.internal.spi.Cancellable;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.RateLimit;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,7 +2,7 @@ package io.membership.channel;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.MemoryBudget;
 
 /**
  * The memory that one channel's calls hold in the share of all channels. A channel may

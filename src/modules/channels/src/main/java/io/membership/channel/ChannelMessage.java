@@ -1,9 +1,9 @@
 package io.membership.channel;
 
-import io.membership.internal.wire.ByteReader;
-import io.membership.internal.wire.ByteWriter;
-import io.membership.internal.wire.WireDrop;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.ByteReader;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 
 /**
  * A message of a {@link ChannelExchange}: the body of an extension message on a stream.

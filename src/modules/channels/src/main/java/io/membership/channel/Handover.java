@@ -10,8 +10,8 @@ import java.util.concurrent.TimeoutException;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.gossip.internal.node.ExtensionHost;
-import io.membership.internal.runtime.LruMap;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.LruMap;
+import io.membership.internal.spi.NodeRuntime;
 
 /**
  * Ensures that another member has merged the local copy, for a flush of deferred changes

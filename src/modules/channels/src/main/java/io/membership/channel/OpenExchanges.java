@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.membership.channel.ChannelMetrics.Counter;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

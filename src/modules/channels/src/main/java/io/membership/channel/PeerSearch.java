@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
 import io.membership.gossip.internal.node.ExtensionHost;
-import io.membership.internal.MemberDetails;
-import io.membership.internal.runtime.Cancellable;
-import io.membership.internal.runtime.LruMap;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.Cancellable;
+import io.membership.internal.spi.LruMap;
+import io.membership.internal.spi.MemberDetails;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

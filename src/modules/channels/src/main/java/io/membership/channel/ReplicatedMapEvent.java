@@ -1,6 +1,6 @@
 package io.membership.channel;
 
-import io.membership.spring.internal.event.ModuleEvent;
+import io.membership.spring.internal.spi.ModuleEvent;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEvent;

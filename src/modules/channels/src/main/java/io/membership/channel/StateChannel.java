@@ -3,7 +3,7 @@ package io.membership.channel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.gossip.internal.node.ChannelSupport;
+import io.membership.internal.spi.ChannelSupport;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,8 @@ package io.membership.channel;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-import io.membership.internal.SafeText;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.SettingRules;
 
 /**
  * Settings of a {@link StateChannel}. Immutable.

@@ -2,8 +2,8 @@ package io.membership.channel;
 
 import java.util.stream.Stream;
 
-import io.membership.internal.SafeText;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;
 import io.membership.testing.Property;
 import org.junit.jupiter.api.Tag;

@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.List;
 
 import io.membership.channel.ChannelMetrics.Counter;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Tag;

@@ -7,9 +7,9 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Tag;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 import ch.qos.logback.classic.Level;
 import io.membership.channel.internal.InternalChannels;
-import io.membership.gossip.internal.ArrivalException;
+import io.membership.internal.spi.ArrivalException;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;

@@ -3,7 +3,7 @@ package io.membership.catalog;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 
 /**
  * Settings of a {@code ServiceDiscovery}. Immutable; start from {@link #DEFAULT}.

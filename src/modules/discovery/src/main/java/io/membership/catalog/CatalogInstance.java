@@ -2,7 +2,7 @@ package io.membership.catalog;
 
 import java.util.Optional;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 
 /**
  * An immutable snapshot of a service instance in the local view of the catalog. Its

@@ -3,7 +3,7 @@ package io.membership.catalog;
 import java.util.List;
 import java.util.Objects;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,9 +4,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Locale;
 
-import io.membership.internal.SafeText;
-import io.membership.internal.Secrets;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.Secrets;
+import io.membership.internal.spi.SettingRules;
 
 /**
  * A health check of a service, run by its member. The health of a service without checks

@@ -2,7 +2,7 @@ package io.membership.catalog;
 
 import java.time.Duration;
 
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 /**

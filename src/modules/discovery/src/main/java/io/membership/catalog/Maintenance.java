@@ -2,7 +2,7 @@ package io.membership.catalog;
 
 import java.time.Duration;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

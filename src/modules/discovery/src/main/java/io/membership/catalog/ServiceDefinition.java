@@ -3,8 +3,8 @@ package io.membership.catalog;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.internal.SafeText;
-import io.membership.internal.Secrets;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.Secrets;
 
 /**
  * A service of a member. Immutable. Catalog content comes from other members; treat

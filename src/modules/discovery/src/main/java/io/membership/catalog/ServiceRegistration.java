@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 
 /**
  * A registration: a service, its checks and its initial health. Immutable.

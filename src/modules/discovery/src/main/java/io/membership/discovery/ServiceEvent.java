@@ -2,7 +2,7 @@ package io.membership.discovery;
 
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceCatalog;
-import io.membership.spring.internal.event.ModuleEvent;
+import io.membership.spring.internal.spi.ModuleEvent;
 
 import org.springframework.context.ApplicationEvent;
 

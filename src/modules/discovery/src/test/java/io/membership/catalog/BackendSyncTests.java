@@ -17,7 +17,7 @@ import io.membership.catalog.internal.CatalogMetrics.SyncKind;
 import io.membership.catalog.internal.CatalogMetrics.SyncOutcome;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.local.BackendSync;
-import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

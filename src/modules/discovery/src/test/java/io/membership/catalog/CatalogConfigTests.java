@@ -5,7 +5,7 @@ import java.time.Duration;
 
 import io.membership.catalog.internal.consul.ConsulConfig;
 import io.membership.channel.StateChannelConfig;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -14,9 +14,9 @@ import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.catalog.internal.replica.CatalogReplica;
 import io.membership.channel.ChannelMetrics;
 import io.membership.channel.ReplicatedState;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.internal.MemberDetails;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.MemberDetails;
+import io.membership.internal.spi.MemoryBudget;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import io.membership.catalog.CatalogCluster.Node;
 import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannelConfig;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

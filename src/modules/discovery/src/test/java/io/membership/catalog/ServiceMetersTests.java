@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.catalog.CatalogCluster.Node;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.discovery.internal.actuate.ServiceMeters;
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.spring.internal.spi.MeterDefinition;
 import io.membership.testing.WatchedSeries;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;

@@ -8,8 +8,8 @@ import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.local.CheckProbe;
 import io.membership.catalog.internal.local.CheckProbe.Result;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.NodeRuntime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

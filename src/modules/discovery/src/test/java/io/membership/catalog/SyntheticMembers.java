@@ -11,7 +11,7 @@ import io.membership.ProtocolVersions;
 import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
 import io.membership.catalog.internal.replica.OwnerUpdate;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 
 /** Members that exist only as data, to fill a catalog without running them. */
 final class SyntheticMembers {

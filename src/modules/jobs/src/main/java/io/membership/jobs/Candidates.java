@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 
 /**
  * The members that can own keys. {@link Owners} and its event both read them from here,

@@ -12,10 +12,10 @@ import io.membership.Subscription;
 import io.membership.channel.Channels;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.gossip.Membership;
-import io.membership.gossip.internal.InternalMembership;
-import io.membership.internal.runtime.Mailbox;
-import io.membership.internal.runtime.MailboxMetrics;
-import io.membership.internal.runtime.Subscribers;
+import io.membership.internal.spi.InternalMembership;
+import io.membership.internal.spi.Mailbox;
+import io.membership.internal.spi.MailboxMetrics;
+import io.membership.internal.spi.Subscribers;
 import org.jspecify.annotations.Nullable;
 
 /**

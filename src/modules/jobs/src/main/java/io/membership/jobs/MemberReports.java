@@ -18,13 +18,13 @@ import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.gossip.Membership;
 import io.membership.gossip.internal.DefaultMember;
-import io.membership.gossip.internal.InternalMembership;
-import io.membership.internal.MemberDetails;
-import io.membership.internal.runtime.StableHash;
-import io.membership.internal.wire.ByteReader;
-import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.spi.ByteReader;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.InternalMembership;
+import io.membership.internal.spi.MemberDetails;
+import io.membership.internal.spi.StableHash;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
-import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**

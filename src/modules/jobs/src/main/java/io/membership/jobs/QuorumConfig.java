@@ -3,7 +3,7 @@ package io.membership.jobs;
 import java.time.Duration;
 
 import io.membership.ConfigException;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 
 /**
  * Conditions under which a member runs jobs and owns keys.

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
 import io.membership.internal.SortedTags;
-import io.membership.internal.runtime.StableHash;
+import io.membership.internal.spi.StableHash;
 
 /**
  * Assigns keys to the members of one view by rendezvous hashing (Thaler and Ravishankar,

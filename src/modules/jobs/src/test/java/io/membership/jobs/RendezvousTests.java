@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -8,9 +8,9 @@ import java.util.TreeSet;
 
 import io.membership.ClusterMember;
 import io.membership.channel.StateChannel;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.gossip.internal.InternalMembership;
 import io.membership.gossip.internal.DefaultMember;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.InternalMembership;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import org.junit.jupiter.api.Test;

@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 import io.membership.internal.runtime.Transport;
-import io.membership.internal.runtime.TransportFactory;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.spi.TransportFactory;
 import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;
 

@@ -13,8 +13,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
-import io.membership.internal.runtime.Cancellable;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.Cancellable;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /*

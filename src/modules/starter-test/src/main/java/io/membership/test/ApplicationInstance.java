@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 import io.membership.cluster.Cluster;
-import io.membership.internal.runtime.TransportFactory;
-import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.internal.spi.TransportFactory;
+import io.membership.spring.internal.spi.ClusterRuntime;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.test.context.ReactiveWebMergedContextConfiguration;

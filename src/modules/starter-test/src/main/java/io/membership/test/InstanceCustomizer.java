@@ -10,8 +10,8 @@ import java.util.Map;
 
 import javax.sql.DataSource;
 
-import io.membership.internal.runtime.TransportFactory;
-import io.membership.spring.internal.context.PropertyValues;
+import io.membership.internal.spi.TransportFactory;
+import io.membership.spring.internal.spi.PropertyValues;
 import org.mockito.MockingDetails;
 import org.mockito.Mockito;
 

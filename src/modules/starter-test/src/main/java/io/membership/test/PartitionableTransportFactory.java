@@ -10,11 +10,11 @@ import java.util.concurrent.CompletionStage;
 
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.runtime.HostNetwork;
-import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
-import io.membership.internal.runtime.TransportFactory;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.membership.spring.internal.context.PropertyValues;
 import io.membership.spring.internal.context.Setting;
+import io.membership.spring.internal.spi.PropertyValues;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

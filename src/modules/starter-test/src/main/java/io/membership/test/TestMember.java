@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 import io.membership.bus.internal.RemoteEventSender;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.internal.runtime.TransportFactory;
-import io.membership.spring.internal.PayloadConverter;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.TransportFactory;
+import io.membership.spring.internal.spi.PayloadConverter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

@@ -11,9 +11,9 @@ import io.membership.channel.Channels;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
 import org.jspecify.annotations.Nullable;
 
 /**

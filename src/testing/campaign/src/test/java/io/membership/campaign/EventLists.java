@@ -12,10 +12,10 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.SerfEvent;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.DefaultMember;
+import io.membership.internal.spi.InternalCluster;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics.Gauge;
-import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.wire.MessageType;
 import org.jspecify.annotations.Nullable;
 

@@ -12,8 +12,8 @@ import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.simulation.NodeFaults;
 import io.membership.simulation.internal.InternalSimulation;
 

@@ -13,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
-import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.spi.NodeRuntime;
 import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;
 

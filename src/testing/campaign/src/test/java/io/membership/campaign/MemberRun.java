@@ -20,8 +20,8 @@ import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.MemberDetails;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.membership.campaign;
 
 import io.membership.channel.internal.topic.Topic;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**

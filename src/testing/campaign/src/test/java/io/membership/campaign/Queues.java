@@ -3,10 +3,10 @@ package io.membership.campaign;
 import java.util.List;
 
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,8 @@ package io.membership.campaign;
 import java.util.Iterator;
 import java.util.function.Consumer;
 
-import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.spi.NodeRuntime;
 
 /**
  * Merges states one entry at a time, so that messages and faults arrive between the

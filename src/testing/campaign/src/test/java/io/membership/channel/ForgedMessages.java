@@ -1,6 +1,6 @@
 package io.membership.channel;
 
-import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.spi.ByteWriter;
 
 /** What a hostile node can say on the channels of a cluster. */
 public final class ForgedMessages {

@@ -10,7 +10,7 @@ import io.membership.channel.internal.metrics.TopicMeters;
 import io.membership.discovery.internal.actuate.ServiceMeters;
 import io.membership.jobs.internal.actuate.JobMeters;
 import io.membership.spring.internal.metrics.ClusterMeters;
-import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.spring.internal.spi.MeterDefinition;
 
 /** The meters of the starter and of the optional modules . */
 public final class AllMeters {

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 import io.membership.gossip.MemberlistConfig;
 import io.membership.repository.ConfigurationMetadata.Property;
-import io.membership.spring.internal.metrics.MeterDefinition;
-import io.membership.spring.internal.metrics.MeterTag;
+import io.membership.spring.internal.spi.MeterDefinition;
+import io.membership.spring.internal.spi.MeterTag;
 import io.micrometer.core.instrument.Meter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.membership.discovery.internal.registration.ApplicationService;
-import io.membership.spring.internal.metrics.MeterDefinition;
-import io.membership.spring.internal.metrics.MeterTag;
+import io.membership.spring.internal.spi.MeterDefinition;
+import io.membership.spring.internal.spi.MeterTag;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
 import io.membership.spring.observation.DefaultMessageSendObservationConvention;
 import io.membership.spring.observation.MembershipObservation;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import io.membership.Addresses;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.LifecycleState;
-import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.spring.ClusterTemplate;
 import io.membership.testing.DocumentExamples;
 import io.membership.testing.Eventually;

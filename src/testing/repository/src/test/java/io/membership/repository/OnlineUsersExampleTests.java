@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.spring.ClusterTemplate;
 import io.membership.testing.DocumentExamples;
 import io.membership.testing.Eventually;

@@ -40,7 +40,7 @@ class UntrustedTextTests {
 	@Test
 	void theSearchTracksTextThroughVariablesAndConcatenations(@TempDir Path folder) throws IOException {
 		Files.writeString(folder.resolve("Example.java"), """
-				import io.membership.internal.SafeText;
+				import io.membership.internal.spi.SafeText;
 				import org.slf4j.*;
 				class Example {
 					Logger logger = LoggerFactory.getLogger("x");

@@ -41,7 +41,7 @@ import com.sun.source.util.Trees;
  */
 public final class UntrustedText {
 
-	private static final String SAFE_TEXT_CLASS = "io.membership.internal.SafeText";
+	private static final String SAFE_TEXT_CLASS = "io.membership.internal.spi.SafeText";
 
 	/** Methods of untrusted types that escape the text themselves. */
 	private static final Set<String> SELF_ESCAPING_METHODS = Set.of("describe");

@@ -13,7 +13,7 @@ import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
-import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.spi.Mailbox;
 import io.membership.jobs.CoordinationEvent;
 import io.membership.jobs.internal.JobsRuntime;
 import io.membership.spring.ClusterTemplate;

@@ -235,7 +235,7 @@ class ListenersAtShutdownTests {
 
 	private static boolean isWaitingForListeners(Thread closing) {
 		List<String> classes = Stream.of(closing.getStackTrace()).map(StackTraceElement::getClassName).toList();
-		return classes.contains("io.membership.internal.runtime.RunningListeners")
+		return classes.contains("io.membership.internal.spi.RunningListeners")
 				&& classes.contains("java.util.concurrent.locks.LockSupport");
 	}
 

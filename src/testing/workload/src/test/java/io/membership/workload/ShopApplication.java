@@ -25,7 +25,7 @@ import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.OnUserEvent;
 import io.membership.spring.QueryException;
-import io.membership.spring.internal.lifecycle.LifecyclePhases;
+import io.membership.spring.internal.spi.LifecyclePhases;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;

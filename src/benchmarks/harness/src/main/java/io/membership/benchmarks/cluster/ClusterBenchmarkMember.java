@@ -7,10 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.TransportFactory;
 
 /** A member as applications have it: a broadcast is a user event. */
 final class ClusterBenchmarkMember extends BenchmarkMember {

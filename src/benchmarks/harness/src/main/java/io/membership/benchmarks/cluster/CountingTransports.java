@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 
-import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
-import io.membership.internal.runtime.TransportFactory;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.TransportFactory;
 import org.jspecify.annotations.Nullable;
 
 /**

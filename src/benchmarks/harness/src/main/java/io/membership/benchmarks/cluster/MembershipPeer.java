@@ -9,11 +9,11 @@ import java.util.function.ToLongFunction;
 
 import io.membership.benchmarks.Measurement;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalMemberlist;
 
 /**
  * This library. Each member has its own event loop and worker threads, as it does in an

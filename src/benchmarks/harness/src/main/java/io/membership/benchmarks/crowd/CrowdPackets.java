@@ -10,12 +10,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.CoordinatePayload;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.internal.wire.SerfMessageType;
-import io.membership.internal.wire.WireException;
 
 /**
  * The UDP side of the played members: gossips, refutes, and answers probes and queries.

@@ -17,9 +17,9 @@ import io.membership.benchmarks.Measurement;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalCluster;
 
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;

@@ -14,9 +14,9 @@ import io.membership.bus.internal.MessageChannel;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.SerfEvent;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalCluster;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import io.membership.agent.internal.mdns.MdnsDiscovery;
 import io.membership.agent.internal.properties.EventHandlerProperties;
 import io.membership.agent.internal.properties.MembershipAgentProperties;
 import io.membership.agent.internal.properties.RpcProperties;
-import io.membership.spring.internal.context.PropertyValues;
+import io.membership.spring.internal.spi.PropertyValues;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;

@@ -1,7 +1,7 @@
 package io.membership.agent.autoconfigure;
 
 import io.membership.agent.internal.properties.MembershipAgentProperties;
-import io.membership.spring.internal.context.NeverRefreshable;
+import io.membership.spring.internal.spi.NeverRefreshable;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;

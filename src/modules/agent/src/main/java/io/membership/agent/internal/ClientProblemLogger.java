@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.membership.Addresses;
-import io.membership.internal.SafeText;
-import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.spi.RateLimit;
+import io.membership.internal.spi.SafeText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;

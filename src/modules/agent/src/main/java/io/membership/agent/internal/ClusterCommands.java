@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 import io.membership.gossip.JoinResult;
+import io.membership.internal.spi.msgpack.StructReader;
 import io.membership.internal.wire.WireBytes;
-import io.membership.internal.wire.msgpack.StructReader;
 
 /** Commands that change the membership or send events. */
 final class ClusterCommands {

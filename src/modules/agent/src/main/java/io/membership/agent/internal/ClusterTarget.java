@@ -13,10 +13,10 @@ import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfListener;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
+import io.membership.internal.spi.Coordinate;
+import io.membership.internal.spi.InternalCluster;
 import org.jspecify.annotations.Nullable;
 
 /**

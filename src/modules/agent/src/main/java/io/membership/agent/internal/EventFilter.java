@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 import io.membership.MemberChange;
 import io.membership.cluster.SerfEvent;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 
 /**
  * Selects events in the notation of Serf's event handlers and of the stream command: a

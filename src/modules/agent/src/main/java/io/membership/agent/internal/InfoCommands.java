@@ -10,11 +10,11 @@ import java.util.concurrent.CompletionStage;
 
 import com.google.re2j.PatternSyntaxException;
 import io.membership.ClusterMember;
-import io.membership.cluster.internal.coordinate.Coordinate;
-import io.membership.internal.SafeText;
-import io.membership.internal.wire.WireDrop;
-import io.membership.internal.wire.WireException;
-import io.membership.internal.wire.msgpack.StructReader;
+import io.membership.internal.spi.Coordinate;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.StructReader;
 
 /** Read-only commands. */
 final class InfoCommands {

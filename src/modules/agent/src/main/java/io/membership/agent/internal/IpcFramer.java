@@ -2,8 +2,8 @@ package io.membership.agent.internal;
 
 import java.util.Arrays;
 
-import io.membership.internal.wire.WireException;
-import io.membership.internal.wire.msgpack.MsgpackScanner;
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackScanner;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.membership.agent.internal;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-import io.membership.internal.wire.msgpack.MsgpackWriter;
+import io.membership.internal.spi.msgpack.MsgpackWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,8 +9,8 @@ import java.util.function.Function;
 
 import io.membership.cluster.keys.KeyManager;
 import io.membership.cluster.keys.KeyResult;
-import io.membership.internal.runtime.Futures;
-import io.membership.internal.wire.msgpack.StructReader;
+import io.membership.internal.spi.Futures;
+import io.membership.internal.spi.msgpack.StructReader;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.membership.ClusterMember;
-import io.membership.internal.RegexCost;
+import io.membership.internal.spi.RegexCost;
 
 /**
  * Selects members by expressions for their tags, status and name. An expression {@code e}

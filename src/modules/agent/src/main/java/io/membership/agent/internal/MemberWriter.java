@@ -4,7 +4,7 @@ import java.util.List;
 
 import io.membership.ClusterMember;
 import io.membership.ProtocolVersions;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 
 /** Writes members in the format of the RPC protocol. */
 final class MemberWriter {

@@ -5,8 +5,8 @@ import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
-import io.membership.internal.wire.Sha256;
-import io.membership.internal.wire.msgpack.StructReader;
+import io.membership.internal.spi.Sha256;
+import io.membership.internal.spi.msgpack.StructReader;
 
 /**
  * Guards a connection: a client must complete the handshake and authenticate before any

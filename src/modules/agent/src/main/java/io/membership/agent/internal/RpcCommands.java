@@ -3,7 +3,7 @@ package io.membership.agent.internal;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
 
-import io.membership.internal.wire.msgpack.StructReader;
+import io.membership.internal.spi.msgpack.StructReader;
 import io.netty.channel.Channel;
 
 /**

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 import io.membership.Subscription;
-import io.membership.internal.wire.msgpack.StructReader;
+import io.membership.internal.spi.msgpack.StructReader;
 import org.jspecify.annotations.Nullable;
 
 /** The log stream of a connection; at most one exists. */

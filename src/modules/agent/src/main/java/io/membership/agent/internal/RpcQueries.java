@@ -11,8 +11,8 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.internal.config.DefaultQueryRequest;
+import io.membership.internal.spi.msgpack.StructReader;
 import io.membership.internal.wire.WireBytes;
-import io.membership.internal.wire.msgpack.StructReader;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,8 +3,8 @@ package io.membership.agent.internal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import io.membership.cluster.internal.MessageTooLargeException;
-import io.membership.internal.runtime.Futures;
+import io.membership.internal.spi.Futures;
+import io.membership.internal.spi.MessageTooLargeException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionStage;
 import io.membership.Subscription;
 import io.membership.cluster.ReceivedQuery;
 import io.membership.cluster.SerfEvent;
+import io.membership.internal.spi.msgpack.StructReader;
 import io.membership.internal.wire.WireBytes;
-import io.membership.internal.wire.msgpack.StructReader;
 
 /** The event streams of one connection, and its answers to the queries shown in them. */
 final class RpcStreams {

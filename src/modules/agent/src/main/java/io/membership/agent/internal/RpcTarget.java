@@ -13,9 +13,9 @@ import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfListener;
-import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.gossip.JoinResult;
+import io.membership.internal.spi.Coordinate;
 import org.jspecify.annotations.Nullable;
 
 /**

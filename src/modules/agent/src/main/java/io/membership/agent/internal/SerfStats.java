@@ -8,7 +8,7 @@ import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.ClusterMetrics.Gauge;
-import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.spi.InternalCluster;
 
 /** The Serf statistics that {@code serf info} shows, with Serf's names and formats. */
 final class SerfStats {

@@ -17,11 +17,11 @@ import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
-import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.cluster.keys.KeyRotation;
 import io.membership.gossip.JoinResult;
+import io.membership.internal.spi.Coordinate;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster that answers what it is told to, and remembers what it was asked. */

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
+import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.StructReader;
 import io.membership.internal.wire.WireBytes;
-import io.membership.internal.wire.WireException;
-import io.membership.internal.wire.msgpack.StructReader;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

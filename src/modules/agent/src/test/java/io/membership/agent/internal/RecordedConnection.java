@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 import io.membership.testing.Json;
 import org.jspecify.annotations.Nullable;
 

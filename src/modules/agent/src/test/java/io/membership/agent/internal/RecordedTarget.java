@@ -14,9 +14,9 @@ import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
-import io.membership.cluster.internal.coordinate.Coordinate;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.gossip.JoinResult;
+import io.membership.internal.spi.Coordinate;
 import io.membership.testing.Json;
 import org.jspecify.annotations.Nullable;
 

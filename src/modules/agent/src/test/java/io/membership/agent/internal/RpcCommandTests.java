@@ -21,7 +21,7 @@ import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.gossip.JoinResult;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

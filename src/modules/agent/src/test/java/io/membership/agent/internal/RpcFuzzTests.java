@@ -11,7 +11,7 @@ import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.WireException;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -5,7 +5,7 @@ import java.util.Map;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.simulation.cluster.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 

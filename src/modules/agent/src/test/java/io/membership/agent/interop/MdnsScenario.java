@@ -12,9 +12,9 @@ import io.membership.ClusterMember;
 import io.membership.agent.internal.mdns.MdnsDiscovery;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.testing.SerfAgent;
 
 import static io.membership.testing.Eventually.await;

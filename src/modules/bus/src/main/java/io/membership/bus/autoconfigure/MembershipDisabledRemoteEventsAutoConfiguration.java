@@ -7,7 +7,7 @@ import io.membership.bus.RemoteEvent;
 import io.membership.bus.internal.RemoteEventTypes;
 import io.membership.bus.internal.RemoteEvents;
 import io.membership.bus.internal.properties.RemoteEventsProperties;
-import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.spi.ClusterRuntime;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aot.AotDetector;

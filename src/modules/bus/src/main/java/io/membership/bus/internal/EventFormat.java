@@ -3,12 +3,12 @@ package io.membership.bus.internal;
 import java.util.Set;
 
 import io.membership.bus.ClusterRefreshEvent;
-import io.membership.cluster.internal.TraceParent;
-import io.membership.internal.wire.ByteReader;
-import io.membership.internal.wire.ByteWriter;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.ByteReader;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.TraceParent;
+import io.membership.internal.spi.WireException;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.internal.PayloadConverter;
+import io.membership.spring.internal.spi.PayloadConverter;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,9 +9,9 @@ import io.membership.channel.Channels;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.internal.runtime.Mailbox;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.Mailbox;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
-import io.membership.spring.internal.handler.HandlerMethods;
-import io.membership.spring.internal.handler.ListenerMethods;
+import io.membership.spring.internal.spi.HandlerMethods;
+import io.membership.spring.internal.spi.ListenerMethods;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;

@@ -2,7 +2,7 @@ package io.membership.bus.internal;
 
 import io.membership.bus.RemoteEvent;
 import io.membership.cluster.Cluster;
-import io.membership.spring.internal.PayloadConverter;
+import io.membership.spring.internal.spi.PayloadConverter;
 
 import org.springframework.util.Assert;
 

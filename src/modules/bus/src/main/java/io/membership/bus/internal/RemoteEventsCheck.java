@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.internal.cache.DefaultClusterCaches;
-import io.membership.spring.internal.handler.InvalidHandlerMethodException;
-import io.membership.spring.internal.handler.ListenerMethods;
+import io.membership.spring.internal.spi.InvalidHandlerMethodException;
+import io.membership.spring.internal.spi.ListenerMethods;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -11,11 +11,11 @@ import java.util.Optional;
 
 import io.membership.bus.ClusterRefreshEvent;
 import io.membership.bus.RemoteEvent;
-import io.membership.internal.wire.ByteWriter;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.WireException;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.internal.PayloadConverter;
-import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.spi.MessageObserver;
+import io.membership.spring.internal.spi.PayloadConverter;
 import io.membership.testing.GoldenVectors;
 import org.junit.jupiter.api.Test;
 

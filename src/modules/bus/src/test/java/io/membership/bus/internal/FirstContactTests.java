@@ -8,13 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.membership.bus.internal.TransactionTests.Changed;
-import io.membership.gossip.internal.InternalMemberlist;
 import io.membership.gossip.internal.MemberlistMetrics;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.internal.PayloadConverter;
-import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.spi.MessageObserver;
+import io.membership.spring.internal.spi.PayloadConverter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

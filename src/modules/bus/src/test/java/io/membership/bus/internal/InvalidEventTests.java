@@ -8,9 +8,9 @@ import java.util.Set;
 import ch.qos.logback.classic.Level;
 import io.membership.bus.ClusterRefreshEvent;
 import io.membership.bus.RemoteEvent;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.internal.wire.ByteWriter;
-import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 

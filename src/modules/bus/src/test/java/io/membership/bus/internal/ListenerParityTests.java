@@ -8,7 +8,7 @@ import io.membership.bus.RemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.bus.autoconfigure.MembershipRemoteEventsAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.testing.RecordedLog;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;

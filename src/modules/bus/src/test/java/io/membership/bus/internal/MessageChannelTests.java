@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 import io.membership.channel.internal.topic.Topic;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.internal.InternalCluster;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;

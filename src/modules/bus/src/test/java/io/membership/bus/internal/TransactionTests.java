@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.membership.bus.RemoteEvent;
-import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.testing.ExpectedError;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

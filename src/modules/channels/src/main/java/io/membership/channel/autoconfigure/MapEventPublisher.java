@@ -2,10 +2,10 @@ package io.membership.channel.autoconfigure;
 
 import io.membership.channel.internal.map.DefaultReplicatedMaps;
 import io.membership.channel.internal.properties.MapsProperties;
-import io.membership.spring.internal.ContextSubscriber;
-import io.membership.spring.internal.LocalNode;
-import io.membership.spring.internal.PayloadConverter;
-import io.membership.spring.internal.context.ApplicationScope;
+import io.membership.spring.internal.spi.ApplicationScope;
+import io.membership.spring.internal.spi.ContextSubscriber;
+import io.membership.spring.internal.spi.LocalNode;
+import io.membership.spring.internal.spi.PayloadConverter;
 
 import org.springframework.context.ApplicationContext;
 

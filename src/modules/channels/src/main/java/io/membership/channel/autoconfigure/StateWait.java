@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.map.DefaultReplicatedMaps;
-import io.membership.spring.internal.lifecycle.StartupWait;
+import io.membership.spring.internal.spi.StartupWait;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;

@@ -2,7 +2,7 @@ package io.membership.channel.autoconfigure;
 
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+import io.membership.spring.internal.spi.MembershipLifecycle;
 
 /** Runs the {@link StateWait} in one phase of each start of the context. */
 final class StateWaitLifecycle extends MembershipLifecycle {

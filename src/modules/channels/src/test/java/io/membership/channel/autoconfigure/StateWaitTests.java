@@ -12,7 +12,7 @@ import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.gossip.Membership;
-import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import io.membership.console.internal.actuate.ClusterConsoleEndpointWebExtension
 import io.membership.console.internal.history.HistoryLifecycle;
 import io.membership.console.internal.overview.OverviewProvider;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.spi.ClusterRuntime;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;

@@ -7,7 +7,7 @@ import io.membership.console.internal.history.HistoryLifecycle;
 import io.membership.jobs.event.CoordinationApplicationEvent;
 import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfiguration;
 import io.membership.spring.internal.actuate.ClusterEndpointWebExtension;
-import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.spi.ClusterRuntime;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;

@@ -16,7 +16,7 @@ import io.membership.catalog.ServiceRegistration;
 import io.membership.catalog.internal.local.EntryBudget;
 import io.membership.catalog.internal.local.LocalServiceState;
 import io.membership.catalog.internal.local.Maintenances;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,9 +17,9 @@ import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.internal.replica.CatalogSubscription;
 import io.membership.catalog.internal.replica.CatalogView;
-import io.membership.internal.runtime.MailboxMetrics;
-import io.membership.internal.runtime.NodeRuntime;
-import io.membership.internal.runtime.RunningListeners;
+import io.membership.internal.spi.MailboxMetrics;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.RunningListeners;
 import org.jspecify.annotations.Nullable;
 
 /** Answers lookups from the {@link CatalogView} of the member's current run. */

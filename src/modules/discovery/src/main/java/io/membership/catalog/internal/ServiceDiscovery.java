@@ -26,11 +26,11 @@ import io.membership.channel.Channels;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.internal.runtime.LimitedExecutor;
-import io.membership.internal.runtime.LoopCalls;
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.LimitedExecutor;
+import io.membership.internal.spi.LoopCalls;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

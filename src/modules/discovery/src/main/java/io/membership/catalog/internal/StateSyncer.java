@@ -8,7 +8,7 @@ import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.internal.CatalogMetrics.SyncKind;
 import io.membership.catalog.internal.CatalogMetrics.SyncOutcome;
 import io.membership.catalog.internal.local.SyncTarget;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,8 +11,8 @@ import io.membership.catalog.internal.consul.ConsulCatalogBackend;
 import io.membership.catalog.internal.consul.ConsulConfig;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.Exposure;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.Exposure;
+import io.membership.internal.spi.SettingRules;
 
 import org.springframework.util.StringUtils;
 

@@ -6,9 +6,9 @@ import io.membership.ConfigException;
 import io.membership.discovery.internal.cloud.DiscoveryClientSeeds;
 import io.membership.discovery.internal.cloud.OtherRegistries;
 import io.membership.discovery.internal.properties.MembershipDiscoverySeedsProperties;
-import io.membership.seeds.internal.AnnouncingSeedProvider;
-import io.membership.spring.internal.context.PropertyValues;
-import io.membership.spring.internal.context.SeedProviderFactory;
+import io.membership.internal.spi.AnnouncingSeedProvider;
+import io.membership.spring.internal.spi.PropertyValues;
+import io.membership.spring.internal.spi.SeedProviderFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;

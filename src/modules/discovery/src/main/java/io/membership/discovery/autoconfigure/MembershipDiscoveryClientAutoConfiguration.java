@@ -13,8 +13,8 @@ import io.membership.discovery.internal.cloud.MembershipReactiveDiscoveryClient;
 import io.membership.discovery.internal.cloud.UnusableInstances;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
 import io.membership.discovery.internal.registration.ApplicationService;
-import io.membership.spring.internal.context.ClusterRuntime;
-import io.membership.spring.internal.context.ConditionalOnSwitch;
+import io.membership.spring.internal.spi.ClusterRuntime;
+import io.membership.spring.internal.spi.ConditionalOnSwitch;
 import reactor.core.publisher.Flux;
 
 import org.springframework.beans.factory.ObjectProvider;

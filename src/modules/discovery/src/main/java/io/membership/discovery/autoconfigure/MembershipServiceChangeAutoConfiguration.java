@@ -3,8 +3,8 @@ package io.membership.discovery.autoconfigure;
 import io.membership.discovery.OnServiceChange;
 import io.membership.discovery.internal.event.ServiceChangeListener;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.internal.context.ClusterRuntime;
-import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.spi.ClusterRuntime;
+import io.membership.spring.internal.spi.MessageObserver;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

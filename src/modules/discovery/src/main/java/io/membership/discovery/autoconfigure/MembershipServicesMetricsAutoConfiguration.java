@@ -1,8 +1,8 @@
 package io.membership.discovery.autoconfigure;
 
 import io.membership.discovery.internal.actuate.ServiceMeters;
-import io.membership.spring.internal.metrics.ClusterNameTag;
 import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.spring.internal.spi.ClusterNameTag;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

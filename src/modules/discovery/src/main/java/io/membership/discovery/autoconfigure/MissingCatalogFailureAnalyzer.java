@@ -6,8 +6,8 @@ import java.util.Set;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.internal.ServiceDiscovery;
-import io.membership.spring.internal.context.PropertyValues;
 import io.membership.spring.internal.properties.MembershipProperties.Protocol;
+import io.membership.spring.internal.spi.PropertyValues;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;

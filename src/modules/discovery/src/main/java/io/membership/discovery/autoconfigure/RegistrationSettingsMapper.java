@@ -10,7 +10,7 @@ import io.membership.discovery.internal.properties.MembershipServicesProperties.
 import io.membership.discovery.internal.registration.ApplicationService;
 import io.membership.discovery.internal.registration.RegistrationSettings;
 import io.membership.discovery.internal.registration.UriHost;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.env.Environment;

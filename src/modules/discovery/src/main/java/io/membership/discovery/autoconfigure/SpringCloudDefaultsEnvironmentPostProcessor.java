@@ -4,8 +4,8 @@ import java.util.Map;
 
 import io.membership.discovery.internal.properties.MembershipDiscoverySeedsProperties;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
-import io.membership.spring.internal.context.NeverRefreshable;
-import io.membership.spring.internal.context.PropertyValues;
+import io.membership.spring.internal.spi.NeverRefreshable;
+import io.membership.spring.internal.spi.PropertyValues;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;

@@ -25,7 +25,7 @@ import io.membership.discovery.ServiceRegisteredEvent;
 import io.membership.gossip.ArrivalState;
 import io.membership.gossip.SeedProvider;
 import io.membership.spring.autoconfigure.MemberlistConfigCustomizer;
-import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

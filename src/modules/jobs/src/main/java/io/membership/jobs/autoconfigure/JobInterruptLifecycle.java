@@ -3,8 +3,8 @@ package io.membership.jobs.autoconfigure;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.jobs.internal.guard.GuardPostProcessor;
-import io.membership.spring.internal.lifecycle.LifecyclePhases;
-import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+import io.membership.spring.internal.spi.LifecyclePhases;
+import io.membership.spring.internal.spi.MembershipLifecycle;
 
 import org.springframework.context.ApplicationContext;
 

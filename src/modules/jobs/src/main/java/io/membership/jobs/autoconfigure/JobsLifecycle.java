@@ -3,8 +3,8 @@ package io.membership.jobs.autoconfigure;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.jobs.internal.JobsRuntime;
-import io.membership.spring.internal.lifecycle.LifecyclePhases;
-import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+import io.membership.spring.internal.spi.LifecyclePhases;
+import io.membership.spring.internal.spi.MembershipLifecycle;
 
 /** Starts the coordination after each start of the member. It stops with the member. */
 final class JobsLifecycle extends MembershipLifecycle {

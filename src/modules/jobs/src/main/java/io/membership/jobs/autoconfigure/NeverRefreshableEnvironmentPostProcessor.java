@@ -2,7 +2,7 @@ package io.membership.jobs.autoconfigure;
 
 import io.membership.jobs.internal.properties.JobsProperties;
 import io.membership.jobs.internal.properties.QuorumProperties;
-import io.membership.spring.internal.context.NeverRefreshable;
+import io.membership.spring.internal.spi.NeverRefreshable;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;

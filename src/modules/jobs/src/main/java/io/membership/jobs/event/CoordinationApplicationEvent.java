@@ -1,7 +1,7 @@
 package io.membership.jobs.event;
 
 import io.membership.spring.event.MemberEvent;
-import io.membership.spring.internal.event.ModuleEvent;
+import io.membership.spring.internal.spi.ModuleEvent;
 
 import org.springframework.context.ApplicationEvent;
 

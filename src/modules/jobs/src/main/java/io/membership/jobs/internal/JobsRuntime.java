@@ -1,7 +1,7 @@
 package io.membership.jobs.internal;
 
 import io.membership.jobs.Coordination;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 

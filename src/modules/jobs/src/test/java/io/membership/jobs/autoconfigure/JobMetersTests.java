@@ -5,7 +5,7 @@ import java.util.concurrent.CountDownLatch;
 
 import io.membership.jobs.OnOwner;
 import io.membership.jobs.internal.actuate.JobMeters;
-import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.spring.internal.spi.MeterDefinition;
 import io.membership.testing.TestApplications;
 import io.membership.testing.WatchedSeries;
 import io.micrometer.core.instrument.MeterRegistry;

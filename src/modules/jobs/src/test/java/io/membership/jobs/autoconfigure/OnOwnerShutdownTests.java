@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.jobs.OnOwner;
-import io.membership.spring.internal.LocalNode;
-import io.membership.spring.internal.context.ClusterRuntime;
+import io.membership.spring.internal.spi.ClusterRuntime;
+import io.membership.spring.internal.spi.LocalNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

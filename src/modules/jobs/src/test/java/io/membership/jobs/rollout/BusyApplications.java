@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
-import io.membership.internal.runtime.Mailbox;
-import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.spi.Mailbox;
+import io.membership.internal.spi.NodeRuntime;
 import io.membership.simulation.NodeFaults;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.internal.InternalSimulation;

@@ -8,7 +8,7 @@ import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.InternalChannels;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 import org.jspecify.annotations.Nullable;
 
 /** Broadcasts each write on a channel. */

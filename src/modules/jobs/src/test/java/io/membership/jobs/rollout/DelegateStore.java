@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.UserDelegate;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 
 /** Sends each write to the known members once, and leaves the rest to push/pull. */
 final class DelegateStore implements Store, UserDelegate {

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.gossip.internal.ArrivalSteps;
+import io.membership.internal.spi.ArrivalSteps;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.QuorumConfig;
 import io.membership.jobs.internal.guard.SimulatedScheduler;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 
 /** An application with a store and jobs, which starts and stops as the starter does. */
 final class Instance {

@@ -10,8 +10,8 @@ import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedMap;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.map.DefaultReplicatedMaps;
-import io.membership.spring.internal.LocalNode;
-import io.membership.spring.internal.PayloadConverter;
+import io.membership.spring.internal.spi.LocalNode;
+import io.membership.spring.internal.spi.PayloadConverter;
 
 /**
  * Keeps the writes in a replicated map. A large write becomes several entries, because of

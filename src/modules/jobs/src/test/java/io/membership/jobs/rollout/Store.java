@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.membership.gossip.Delegates;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 
 /** One instance's copy of the application's state. Each key is written once. */
 interface Store {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import io.membership.MemberStatus;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.Member;
-import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.spi.InternalMemberlist;
 
 /**
  * A process that uses the plain memberlist protocol.

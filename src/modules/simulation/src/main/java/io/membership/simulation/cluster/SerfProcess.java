@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.cluster.SerfEvent;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.JoinResult;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.MemberDetails;
 
 /** A process that uses the Serf protocol. */
 final class SerfProcess implements MemberProcess {

@@ -20,7 +20,7 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.spi.TransportFactory;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.SimulationException;
 import io.membership.simulation.internal.Descriptions;

@@ -2,7 +2,7 @@ package io.membership.simulation.internal;
 
 import java.util.function.UnaryOperator;
 
-import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.spi.TransportFactory;
 import io.membership.simulation.Simulation;
 
 /** Gives access to the transports of a simulation. */

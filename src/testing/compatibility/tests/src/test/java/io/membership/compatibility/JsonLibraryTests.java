@@ -82,7 +82,7 @@ class JsonLibraryTests {
 		Path source = Files.writeString(this.folder.resolve("User.java"), """
 				class User {
 					String name = io.membership.ClusterMember.of("a", java.util.Map.of()).name();
-					boolean internal = io.membership.internal.MemberDetails.of(null).suspect();
+					boolean internal = io.membership.internal.spi.MemberDetails.of(null).suspect();
 				}""");
 		ByteArrayOutputStream output = new ByteArrayOutputStream();
 		int status = ToolProvider.getSystemJavaCompiler()

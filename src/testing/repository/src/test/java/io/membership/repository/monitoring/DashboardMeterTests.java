@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 import io.membership.repository.AllMeters;
 import io.membership.spring.internal.metrics.ClusterMeters;
-import io.membership.spring.internal.metrics.MeterDefinition;
-import io.membership.spring.internal.metrics.MeterTag;
+import io.membership.spring.internal.spi.MeterDefinition;
+import io.membership.spring.internal.spi.MeterTag;
 import io.membership.testing.PrometheusQuery;
 import io.micrometer.core.instrument.Meter;
 import org.junit.jupiter.api.Tag;

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 
 import io.membership.gossip.internal.MemberlistMetrics.QueueKind;
 import io.membership.repository.AllMeters;
-import io.membership.spring.internal.metrics.MeterDefinition;
-import io.membership.spring.internal.metrics.MeterTag;
+import io.membership.spring.internal.spi.MeterDefinition;
+import io.membership.spring.internal.spi.MeterTag;
 import io.membership.testing.JsonApi;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.PrometheusQuery;

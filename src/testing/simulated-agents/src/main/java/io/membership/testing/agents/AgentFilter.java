@@ -3,11 +3,11 @@ package io.membership.testing.agents;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-import io.membership.gossip.internal.node.ChannelSupport;
+import io.membership.internal.spi.ChannelSupport;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
-import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-import io.membership.gossip.internal.node.ChannelSupport;
+import io.membership.internal.spi.ChannelSupport;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.internal.wire.SerfMessage.Query;
 import io.membership.internal.wire.SerfMessage.QueryResponse;
 import io.membership.internal.wire.Tags;
-import io.membership.internal.wire.WireException;
 import io.membership.testing.Eventually;
 import io.membership.testing.Ports;
 import io.membership.testing.RequiresProgram;

@@ -3,7 +3,7 @@ package io.membership.agent.internal.handler;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 
 /**
  * Splits a command line into a program and its arguments, without any expansion: no

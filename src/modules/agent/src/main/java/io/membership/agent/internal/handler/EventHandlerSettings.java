@@ -3,8 +3,8 @@ package io.membership.agent.internal.handler;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.internal.SafeText;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.SettingRules;
 
 /**
  * Settings for running the programs of event handlers.

@@ -1,7 +1,7 @@
 package io.membership.agent.internal.handler;
 
 import io.membership.agent.internal.EventFilter;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 
 /**
  * Assigns a program to events.

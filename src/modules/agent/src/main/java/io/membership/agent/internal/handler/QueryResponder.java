@@ -1,8 +1,8 @@
 package io.membership.agent.internal.handler;
 
 import io.membership.cluster.ReceivedQuery;
-import io.membership.internal.SafeText;
-import io.membership.internal.runtime.Futures;
+import io.membership.internal.spi.Futures;
+import io.membership.internal.spi.SafeText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -13,9 +13,9 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.gossip.CidrBlock;
-import io.membership.internal.InterfaceAddresses;
-import io.membership.internal.SafeText;
-import io.membership.internal.runtime.DaemonThreads;
+import io.membership.internal.spi.DaemonThreads;
+import io.membership.internal.spi.InterfaceAddresses;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

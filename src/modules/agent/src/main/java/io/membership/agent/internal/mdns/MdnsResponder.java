@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.gossip.CidrBlock;
-import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.spi.RateLimit;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 import io.membership.agent.autoconfigure.MembershipAgentAutoConfiguration;
-import io.membership.internal.runtime.Mailbox;
+import io.membership.internal.spi.Mailbox;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;

@@ -25,7 +25,7 @@ import io.membership.MemberStatus;
 import io.membership.ProtocolVersions;
 import io.membership.cluster.ReceivedQuery;
 import io.membership.cluster.SerfEvent;
-import io.membership.internal.MemberDetails;
+import io.membership.internal.spi.MemberDetails;
 import io.membership.testing.JavaCommand;
 import io.membership.testing.Json;
 import io.membership.testing.RecordedLog;

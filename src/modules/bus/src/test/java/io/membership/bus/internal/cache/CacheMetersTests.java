@@ -3,7 +3,7 @@ package io.membership.bus.internal.cache;
 import java.time.Duration;
 
 import io.membership.simulation.cluster.SimulatedCluster;
-import io.membership.spring.internal.metrics.MeterDefinition;
+import io.membership.spring.internal.spi.MeterDefinition;
 import io.membership.testing.WatchedSeries;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;

@@ -15,8 +15,8 @@ import io.membership.bus.internal.RemoteEvents;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.JacksonPayloadCodec;
-import io.membership.spring.internal.PayloadConverter;
-import io.membership.spring.internal.observation.MessageObserver;
+import io.membership.spring.internal.spi.MessageObserver;
+import io.membership.spring.internal.spi.PayloadConverter;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;

@@ -10,7 +10,7 @@ import java.util.function.IntSupplier;
 
 import io.membership.channel.ReplicatedMap;
 import io.membership.channel.StateChannel;
-import io.membership.internal.wire.Sha256;
+import io.membership.internal.spi.Sha256;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

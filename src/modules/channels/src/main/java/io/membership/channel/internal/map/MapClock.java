@@ -3,7 +3,7 @@ package io.membership.channel.internal.map;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

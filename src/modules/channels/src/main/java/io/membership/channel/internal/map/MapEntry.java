@@ -3,10 +3,10 @@ package io.membership.channel.internal.map;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-import io.membership.internal.wire.ByteReader;
-import io.membership.internal.wire.ByteWriter;
-import io.membership.internal.wire.WireDrop;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.ByteReader;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,9 +5,9 @@ import java.util.function.Consumer;
 
 import io.membership.channel.ReplicatedMapEvent;
 import io.membership.channel.ReplicatedMapEvent.Kind;
-import io.membership.gossip.internal.InternalMemberlist;
-import io.membership.internal.runtime.Mailbox;
-import io.membership.internal.runtime.MailboxMetrics;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.Mailbox;
+import io.membership.internal.spi.MailboxMetrics;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;

@@ -1,8 +1,8 @@
 package io.membership.channel.internal.map;
 
 import io.membership.channel.StateChannel;
-import io.membership.internal.runtime.NodeRuntime;
-import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,11 +15,11 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 import io.membership.channel.internal.SizedState;
-import io.membership.internal.SafeText;
-import io.membership.internal.runtime.RateLimit;
-import io.membership.internal.wire.ByteReader;
-import io.membership.internal.wire.ByteWriter;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.ByteReader;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.RateLimit;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,7 +2,7 @@ package io.membership.channel.internal.map;
 
 import java.lang.reflect.Type;
 
-import io.membership.spring.internal.PayloadConverter;
+import io.membership.spring.internal.spi.PayloadConverter;
 
 import org.springframework.util.Assert;
 

@@ -5,9 +5,9 @@ import java.util.Locale;
 
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.TopicMetrics.Counter;
-import io.membership.spring.internal.metrics.MeterDefinition;
-import io.membership.spring.internal.metrics.MeterRegistrar;
-import io.membership.spring.internal.metrics.MeterTag;
+import io.membership.spring.internal.spi.MeterDefinition;
+import io.membership.spring.internal.spi.MeterRegistrar;
+import io.membership.spring.internal.spi.MeterTag;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;

@@ -1,6 +1,6 @@
 package io.membership.channel.internal.topic;
 
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.NodeRuntime;
 
 /**
  * A timer that fires at the earliest of the requested times. Confined to the event loop.

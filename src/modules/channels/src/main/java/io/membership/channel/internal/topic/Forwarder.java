@@ -3,7 +3,7 @@ package io.membership.channel.internal.topic;
 import java.io.IOException;
 
 import io.membership.channel.internal.topic.TopicPacket.Data;
-import io.membership.gossip.internal.Transfer;
+import io.membership.internal.spi.Transfer;
 import io.membership.internal.wire.Message;
 
 /**

@@ -3,7 +3,7 @@ package io.membership.channel.internal.topic;
 import java.net.InetSocketAddress;
 
 import io.membership.MemberStatus;
-import io.membership.internal.runtime.StableHash;
+import io.membership.internal.spi.StableHash;
 import org.jspecify.annotations.Nullable;
 
 /**

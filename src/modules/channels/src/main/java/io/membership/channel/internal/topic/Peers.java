@@ -13,8 +13,8 @@ import java.util.Set;
 import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicPacket.Route;
 import io.membership.channel.internal.topic.TopicPacket.StreamId;
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

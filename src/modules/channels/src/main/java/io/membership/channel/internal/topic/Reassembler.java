@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.wire.ByteReader;
-import io.membership.internal.wire.WireDrop;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.ByteReader;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**

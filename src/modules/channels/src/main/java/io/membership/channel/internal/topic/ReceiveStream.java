@@ -17,8 +17,8 @@ import io.membership.channel.internal.topic.TopicPacket.Range;
 import io.membership.channel.internal.topic.TopicPacket.Segment;
 import io.membership.channel.internal.topic.TopicPacket.Status;
 import io.membership.channel.internal.topic.TopicPacket.StreamId;
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.membership.channel.internal.topic.TopicPacket.Position;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.MemoryBudget;
 
 /**
  * Holds consecutive segments of a stream for retransmission. Confined to the event loop.

@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 
-import io.membership.internal.runtime.BacklogCounter;
-import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.spi.BacklogCounter;
+import io.membership.internal.spi.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

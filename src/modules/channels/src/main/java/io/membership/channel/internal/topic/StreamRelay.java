@@ -6,7 +6,7 @@ import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicPacket.Data;
 import io.membership.channel.internal.topic.TopicPacket.Position;
 import io.membership.channel.internal.topic.TopicPacket.Range;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**

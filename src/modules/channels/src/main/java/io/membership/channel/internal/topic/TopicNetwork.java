@@ -2,8 +2,8 @@ package io.membership.channel.internal.topic;
 
 import java.net.InetSocketAddress;
 
-import io.membership.gossip.internal.Transfer;
-import io.membership.internal.runtime.BacklogCounter;
+import io.membership.internal.spi.BacklogCounter;
+import io.membership.internal.spi.Transfer;
 import io.membership.internal.wire.Message;
 
 /**

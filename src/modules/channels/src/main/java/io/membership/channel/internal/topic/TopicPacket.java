@@ -1,10 +1,10 @@
 package io.membership.channel.internal.topic;
 
-import io.membership.internal.wire.ByteReader;
-import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.spi.ByteReader;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
-import io.membership.internal.wire.WireDrop;
-import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**

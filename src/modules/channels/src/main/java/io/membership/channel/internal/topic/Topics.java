@@ -13,11 +13,11 @@ import io.membership.channel.internal.topic.TopicPacket.Data;
 import io.membership.channel.internal.topic.TopicPacket.Route;
 import io.membership.channel.internal.topic.TopicPacket.Status;
 import io.membership.channel.internal.topic.TopicPacket.StreamId;
-import io.membership.internal.runtime.BacklogCounter;
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.BacklogCounter;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
-import io.membership.internal.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**

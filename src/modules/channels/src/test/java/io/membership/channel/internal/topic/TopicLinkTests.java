@@ -9,11 +9,11 @@ import java.util.function.BiPredicate;
 
 import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicMetrics.Counter;
-import io.membership.gossip.internal.Transfer;
-import io.membership.internal.runtime.BacklogCounter;
-import io.membership.internal.runtime.MemoryBudget;
-import io.membership.internal.runtime.NodeRuntime;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.spi.BacklogCounter;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.Transfer;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.internal.InternalSimulation;

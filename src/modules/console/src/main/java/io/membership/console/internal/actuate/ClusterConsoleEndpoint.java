@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;

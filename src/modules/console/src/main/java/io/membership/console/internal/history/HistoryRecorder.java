@@ -15,8 +15,8 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
-import io.membership.internal.Secrets;
-import io.membership.spring.internal.LocalNode;
+import io.membership.internal.spi.Secrets;
+import io.membership.spring.internal.spi.LocalNode;
 import org.jspecify.annotations.Nullable;
 
 /**

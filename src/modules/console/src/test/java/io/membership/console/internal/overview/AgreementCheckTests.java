@@ -12,11 +12,11 @@ import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryResult;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.cluster.internal.InternalCluster;
-import io.membership.cluster.internal.ViewReport;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.ViewReport;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -7,11 +7,11 @@ import java.util.Collections;
 import java.util.List;
 
 import io.membership.ClusterMember;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.console.internal.overview.MemberCountHistory.Sample;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.support.GenericApplicationContext;

@@ -18,7 +18,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.runtime.Transport;
-import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.spi.TransportFactory;
 import io.membership.jobs.OnOwner;
 import io.membership.testing.Browser;
 import io.membership.testing.RequiresProgram;

@@ -8,10 +8,10 @@ import java.util.function.UnaryOperator;
 
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
-import io.membership.cluster.internal.InternalCluster;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.netty.NettyTransportFactory;
-import io.membership.internal.runtime.TransportFactory;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.TransportFactory;
 import io.membership.testing.Eventually;
 
 /** Members without Spring, on loopback sockets in the JVM of the test. */

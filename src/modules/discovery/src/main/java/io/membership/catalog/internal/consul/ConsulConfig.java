@@ -4,7 +4,7 @@ import java.net.URI;
 import java.time.Duration;
 
 import io.membership.ConfigException;
-import io.membership.internal.SettingRules;
+import io.membership.internal.spi.SettingRules;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceDefinition;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

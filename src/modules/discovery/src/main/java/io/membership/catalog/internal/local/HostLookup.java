@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 import io.membership.Addresses;
-import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.spi.LimitedExecutor;
 
 /**
  * Resolves host names. Concurrent lookups of a name are shared. Names whose latest lookup

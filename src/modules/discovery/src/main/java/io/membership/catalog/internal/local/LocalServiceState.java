@@ -17,7 +17,7 @@ import io.membership.catalog.LocalService;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
 import io.membership.catalog.ServiceRegistration;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import io.membership.catalog.CheckResult;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.Maintenance;
-import io.membership.internal.SafeText;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

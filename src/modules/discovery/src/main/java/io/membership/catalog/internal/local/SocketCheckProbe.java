@@ -16,9 +16,9 @@ import java.util.function.Consumer;
 
 import io.membership.catalog.CheckDefinition;
 import io.membership.catalog.HealthStatus;
-import io.membership.internal.SafeText;
-import io.membership.internal.runtime.Futures;
-import io.membership.internal.runtime.LimitedExecutor;
+import io.membership.internal.spi.Futures;
+import io.membership.internal.spi.LimitedExecutor;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
 /**

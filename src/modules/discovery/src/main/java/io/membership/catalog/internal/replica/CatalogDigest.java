@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.membership.catalog.internal.replica.OwnerRecord.Version;
-import io.membership.internal.wire.ByteReader;
-import io.membership.internal.wire.ByteWriter;
-import io.membership.internal.wire.WireDrop;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.ByteReader;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 
 /**
  * The digest of a replica: the version of each record. <pre>

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 
 import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.channel.StateChannel;
-import io.membership.internal.runtime.NodeRuntime;
-import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -10,9 +10,9 @@ import io.membership.catalog.CatalogEvent;
 import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CatalogListener;
 import io.membership.catalog.internal.replica.CatalogView.Key;
-import io.membership.internal.runtime.Mailbox;
-import io.membership.internal.runtime.MailboxMetrics;
-import io.membership.internal.runtime.RunningListeners;
+import io.membership.internal.spi.Mailbox;
+import io.membership.internal.spi.MailboxMetrics;
+import io.membership.internal.spi.RunningListeners;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -24,7 +24,7 @@ import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CatalogService;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,11 +10,11 @@ import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
-import io.membership.internal.SafeText;
-import io.membership.internal.wire.ByteReader;
-import io.membership.internal.wire.ByteWriter;
-import io.membership.internal.wire.WireDrop;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.ByteReader;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 
 /**
  * Encodes one entry of the catalog. Equal entries have equal bytes on all members, since

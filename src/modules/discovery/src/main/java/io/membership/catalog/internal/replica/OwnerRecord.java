@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 import io.membership.catalog.ServiceEntry;
-import io.membership.internal.wire.Sha256;
+import io.membership.internal.spi.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.membership.catalog.internal.replica.CatalogView.Key;
-import io.membership.internal.runtime.MemoryBudget;
+import io.membership.internal.spi.MemoryBudget;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.membership.catalog.CatalogConfig;
-import io.membership.internal.SafeText;
-import io.membership.internal.wire.ByteReader;
-import io.membership.internal.wire.ByteWriter;
-import io.membership.internal.wire.WireDrop;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.ByteReader;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 
 /**
  * An update of the services of one owner, complete or partial. Only the owner creates

@@ -14,7 +14,7 @@ import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.StateSyncer;
-import io.membership.internal.Secrets;
+import io.membership.internal.spi.Secrets;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -14,10 +14,10 @@ import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.discovery.internal.actuate.ClusterServicesDescriptor.LocalServiceDescriptor;
 import io.membership.discovery.internal.actuate.ClusterServicesDescriptor.ServiceDescriptor;
 import io.membership.discovery.internal.registration.UriHost;
-import io.membership.internal.SafeText;
-import io.membership.spring.internal.actuate.BadRequestException;
-import io.membership.spring.internal.actuate.DurationField;
-import io.membership.spring.internal.actuate.EndpointFutures;
+import io.membership.internal.spi.SafeText;
+import io.membership.spring.internal.spi.BadRequestException;
+import io.membership.spring.internal.spi.DurationField;
+import io.membership.spring.internal.spi.EndpointFutures;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;

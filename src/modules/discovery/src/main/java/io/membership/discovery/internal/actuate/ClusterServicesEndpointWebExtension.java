@@ -2,8 +2,8 @@ package io.membership.discovery.internal.actuate;
 
 import java.util.List;
 
-import io.membership.spring.internal.actuate.EndpointResponses;
-import io.membership.spring.internal.actuate.ErrorDescriptor;
+import io.membership.spring.internal.spi.EndpointResponses;
+import io.membership.spring.internal.spi.ErrorDescriptor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;

@@ -13,7 +13,7 @@ import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.discovery.internal.registration.ApplicationService;
 import io.membership.discovery.internal.registration.UriHost;
-import io.membership.internal.Secrets;
+import io.membership.internal.spi.Secrets;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 

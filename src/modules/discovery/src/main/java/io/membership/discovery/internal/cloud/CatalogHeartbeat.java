@@ -6,8 +6,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.discovery.ServiceEvent;
-import io.membership.internal.runtime.DaemonThreads;
-import io.membership.spring.internal.LocalNode;
+import io.membership.internal.spi.DaemonThreads;
+import io.membership.spring.internal.spi.LocalNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -10,7 +10,7 @@ import io.membership.catalog.ServiceRegistration;
 import io.membership.discovery.cloud.MembershipRegistration;
 import io.membership.discovery.internal.registration.MetadataOverrides;
 import io.membership.gossip.Memberlist;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.gossip.SeedProvider;
-import io.membership.gossip.internal.CompositeSeedProvider;
-import io.membership.seeds.internal.AnnouncingSeedProvider;
+import io.membership.internal.spi.AnnouncingSeedProvider;
+import io.membership.internal.spi.CompositeSeedProvider;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;

@@ -19,7 +19,7 @@ import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.discovery.internal.registration.InstanceSelection;
 import io.membership.discovery.internal.registration.UriHost;
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -8,7 +8,7 @@ import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.discovery.internal.registration.ApplicationService;
 import io.membership.discovery.internal.registration.UriHost;
-import io.membership.internal.Secrets;
+import io.membership.internal.spi.Secrets;
 
 import org.springframework.cloud.client.ServiceInstance;
 

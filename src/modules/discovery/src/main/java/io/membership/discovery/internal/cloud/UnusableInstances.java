@@ -8,8 +8,8 @@ import io.membership.discovery.ServiceEvent;
 import io.membership.discovery.ServiceRegisteredEvent;
 import io.membership.discovery.ServiceUpdatedEvent;
 import io.membership.discovery.internal.registration.UriHost;
-import io.membership.internal.SafeText;
-import io.membership.internal.runtime.RateLimit;
+import io.membership.internal.spi.RateLimit;
+import io.membership.internal.spi.SafeText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

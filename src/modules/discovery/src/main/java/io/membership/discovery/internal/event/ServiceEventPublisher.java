@@ -8,7 +8,7 @@ import io.membership.discovery.ServiceEvent;
 import io.membership.discovery.ServiceHealthChangedEvent;
 import io.membership.discovery.ServiceRegisteredEvent;
 import io.membership.discovery.ServiceUpdatedEvent;
-import io.membership.spring.internal.ContextSubscriber;
+import io.membership.spring.internal.spi.ContextSubscriber;
 
 import org.springframework.context.ApplicationContext;
 

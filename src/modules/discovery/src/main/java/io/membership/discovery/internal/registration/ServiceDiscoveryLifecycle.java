@@ -4,8 +4,8 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.discovery.internal.event.ServiceEventPublisher;
-import io.membership.spring.internal.lifecycle.LifecyclePhases;
-import io.membership.spring.internal.lifecycle.MembershipLifecycle;
+import io.membership.spring.internal.spi.LifecyclePhases;
+import io.membership.spring.internal.spi.MembershipLifecycle;
 
 /**
  * Starts service discovery right after the member. That opens the catalog's channel,

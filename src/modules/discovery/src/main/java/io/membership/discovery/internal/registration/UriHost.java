@@ -3,7 +3,7 @@ package io.membership.discovery.internal.registration;
 import java.net.URI;
 import java.net.URISyntaxException;
 
-import io.membership.internal.SafeText;
+import io.membership.internal.spi.SafeText;
 
 /** Writes addresses as the host of a URI. */
 public final class UriHost {

@@ -12,7 +12,7 @@ import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
-import io.membership.internal.wire.WireException;
+import io.membership.internal.spi.WireException;
 import io.membership.testing.GoldenVectors;
 import io.membership.testing.Property;
 import org.junit.jupiter.api.Test;

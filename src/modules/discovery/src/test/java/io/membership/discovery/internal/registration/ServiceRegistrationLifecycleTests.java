@@ -14,7 +14,7 @@ import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.discovery.Members;
 import io.membership.gossip.Memberlist;
-import io.membership.gossip.internal.InternalMemberlist;
+import io.membership.internal.spi.InternalMemberlist;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -7,8 +7,8 @@ import io.membership.jobs.event.CoordinationApplicationEvent;
 import io.membership.jobs.event.OwnersChangedEvent;
 import io.membership.jobs.event.QuorumLostEvent;
 import io.membership.jobs.event.QuorumRestoredEvent;
-import io.membership.spring.internal.ContextSubscriber;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.ContextSubscriber;
+import io.membership.spring.internal.spi.LocalNode;
 
 import org.springframework.context.ApplicationContext;
 

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.membership.internal.runtime.DaemonThreads;
+import io.membership.internal.spi.DaemonThreads;
 import io.membership.jobs.internal.JobsRuntime;
 import io.membership.jobs.internal.guard.GuardedJob.Call;
 import io.membership.jobs.internal.guard.GuardedJob.Outcome;

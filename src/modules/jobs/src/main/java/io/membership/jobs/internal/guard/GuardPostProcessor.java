@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import io.membership.jobs.OnOwner;
 import io.membership.jobs.internal.JobsRuntime;
 import io.membership.jobs.internal.properties.JobsProperties;
-import io.membership.spring.internal.handler.HandlerMethods;
-import io.membership.spring.internal.handler.InvalidHandlerMethodException;
-import io.membership.spring.internal.handler.SuspendingFunctions;
-import io.membership.spring.internal.lifecycle.LifecyclePhases;
+import io.membership.spring.internal.spi.HandlerMethods;
+import io.membership.spring.internal.spi.InvalidHandlerMethodException;
+import io.membership.spring.internal.spi.LifecyclePhases;
+import io.membership.spring.internal.spi.SuspendingFunctions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -4,7 +4,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.membership.internal.runtime.WorkerPool;
+import io.membership.internal.spi.WorkerPool;
 import io.membership.jobs.internal.guard.GuardedJob.Call;
 import kotlin.coroutines.AbstractCoroutineContextElement;
 import kotlin.coroutines.Continuation;

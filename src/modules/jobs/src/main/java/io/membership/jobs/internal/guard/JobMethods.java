@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.membership.jobs.OnOwner;
-import io.membership.spring.internal.handler.InvalidHandlerMethodException;
+import io.membership.spring.internal.spi.InvalidHandlerMethodException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.annotation.AnnotatedElementUtils;

@@ -1,6 +1,6 @@
 package io.membership.jobs.internal.properties;
 
-import io.membership.spring.internal.context.ApplicationScope;
+import io.membership.spring.internal.spi.ApplicationScope;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;

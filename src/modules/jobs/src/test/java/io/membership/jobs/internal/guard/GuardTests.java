@@ -15,7 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 
 import io.membership.jobs.OnOwner;
-import io.membership.spring.internal.handler.InvalidHandlerMethodException;
+import io.membership.spring.internal.spi.InvalidHandlerMethodException;
 import jakarta.annotation.PostConstruct;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

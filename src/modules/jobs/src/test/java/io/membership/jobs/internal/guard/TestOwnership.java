@@ -9,7 +9,7 @@ import io.membership.ClusterMember;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.Job;
 import io.membership.jobs.internal.JobsRuntime;
-import io.membership.spring.internal.LocalNode;
+import io.membership.spring.internal.spi.LocalNode;
 
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;

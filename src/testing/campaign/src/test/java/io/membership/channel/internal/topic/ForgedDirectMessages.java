@@ -6,7 +6,7 @@ import io.membership.channel.internal.topic.TopicPacket.Range;
 import io.membership.channel.internal.topic.TopicPacket.Route;
 import io.membership.channel.internal.topic.TopicPacket.Segment;
 import io.membership.channel.internal.topic.TopicPacket.StreamId;
-import io.membership.internal.wire.ByteWriter;
+import io.membership.internal.spi.ByteWriter;
 import io.membership.internal.wire.Message;
 
 /** Forges packets of a reliable topic, as a host that knows names and runs can. */

@@ -17,9 +17,9 @@ import io.membership.campaign.MemberTransitions.Condition;
 import io.membership.campaign.MemberTransitions.Transition;
 import io.membership.cluster.SerfEvent.MembersChanged;
 import io.membership.cluster.internal.config.DefaultCoalescing;
-import io.membership.gossip.internal.InternalMembership;
 import io.membership.gossip.internal.delegate.Notice;
-import io.membership.internal.runtime.NodeRuntime;
+import io.membership.internal.spi.InternalMembership;
+import io.membership.internal.spi.NodeRuntime;
 import io.membership.simulation.cluster.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 

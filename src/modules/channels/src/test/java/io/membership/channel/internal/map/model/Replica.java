@@ -15,7 +15,7 @@ import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.PayloadCodec;
-import io.membership.spring.internal.PayloadConverter;
+import io.membership.spring.internal.spi.PayloadConverter;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,0 +1,33 @@
+package io.membership.internal.spi;
+
+import java.net.InetSocketAddress;
+
+import io.membership.gossip.SeedProvider;
+
+/**
+ * A {@link SeedProvider} whose members find each other only if each announces itself, as
+ * with multicast DNS.
+ */
+public interface AnnouncingSeedProvider extends SeedProvider, AutoCloseable {
+
+	/**
+	 * Announces the local member until {@link #close()}. Startup waits for this method
+	 * and fails if it throws an exception. May be called again after {@code close()}.
+	 * @param name name of the local member
+	 * @param advertised the address at which others reach it
+	 */
+	void announce(String name, InetSocketAddress advertised);
+
+	/**
+	 * Counts the failures that {@link #seeds()} does not throw, for monitoring.
+	 * @return how often an announcement has failed
+	 */
+	default long backgroundFailures() {
+		return 0;
+	}
+
+	/** Withdraws the announcement. Idempotent. */
+	@Override
+	void close();
+
+}

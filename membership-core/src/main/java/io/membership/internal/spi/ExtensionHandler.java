@@ -1,0 +1,51 @@
+package io.membership.internal.spi;
+
+import java.net.InetSocketAddress;
+
+import io.membership.ClusterMember;
+import io.membership.MemberStatus;
+import io.membership.internal.wire.Message;
+
+/** A {@code ProtocolExtension} in one run of a member. Called on the event loop. */
+public interface ExtensionHandler {
+
+	/** The handler of a member without an extension. */
+	ExtensionHandler NONE = new ExtensionHandler() {
+	};
+
+	/**
+	 * Called for each change of another node in the gossip layer's table.
+	 * @param state its state, with its capabilities and its run
+	 */
+	default void onNodeChanged(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
+	}
+
+	/**
+	 * Called for each change of a member as the application sees it.
+	 * @param member the member after the change
+	 * @param known {@code false} if it has been forgotten
+	 */
+	default void onMemberChanged(ClusterMember member, boolean known) {
+	}
+
+	/**
+	 * Called with each message for the extension.
+	 * @param message untrusted bytes
+	 * @throws WireException if the message is malformed
+	 */
+	default void receive(Message.Extension message) throws WireException {
+	}
+
+	/**
+	 * Called before the member leaves.
+	 * @param then must be run when the other members have all messages
+	 */
+	default void flush(Runnable then) {
+		then.run();
+	}
+
+	/** Called on the blocking executor when the event loop has stopped. */
+	default void stop() {
+	}
+
+}

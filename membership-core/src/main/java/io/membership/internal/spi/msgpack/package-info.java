@@ -1,0 +1,8 @@
+/**
+ * Reads and writes MessagePack in the dialect of go-msgpack, which memberlist and Serf
+ * use. Knows nothing about their messages.
+ */
+@NullMarked
+package io.membership.internal.spi.msgpack;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Reads and writes MessagePack in the dialect of go-msgpack, which memberlist and Serf
- * use. Knows nothing about their messages.
- */
-@NullMarked
-package io.membership.internal.wire.msgpack;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,22 @@
+package io.membership.spring.internal.spi;
+
+import java.util.Collection;
+import java.util.List;
+
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
+
+/** Thrown for an invalid request; names the valid values. */
+public final class BadRequestException extends InvalidEndpointRequestException {
+
+	private final List<String> validValues;
+
+	public BadRequestException(String reason, Collection<String> known) {
+		super(reason, reason);
+		this.validValues = List.copyOf(known);
+	}
+
+	ErrorDescriptor toErrorDescriptor() {
+		return new ErrorDescriptor(String.valueOf(getReason()), this.validValues);
+	}
+
+}

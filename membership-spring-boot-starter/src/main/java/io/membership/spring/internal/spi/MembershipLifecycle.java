@@ -1,0 +1,75 @@
+package io.membership.spring.internal.spi;
+
+import java.util.concurrent.CompletableFuture;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Base class of a member's lifecycles, which have a fixed phase and can stop
+ * asynchronously. They keep running when Spring pauses a cached test context, whose
+ * member must neither leave the cluster nor appear as failed.
+ */
+public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastructureBean {
+
+	private static final Logger logger = LoggerFactory.getLogger(MembershipLifecycle.class);
+
+	private final int phase;
+
+	/** The phase is one of the {@link LifecyclePhases}. */
+	protected MembershipLifecycle(int phase) {
+		this.phase = phase;
+	}
+
+	/**
+	 * Initiates the stop.
+	 * @return completes, normally or exceptionally, when the next phase may stop; must
+	 * complete, because the shutdown of the application waits for it
+	 */
+	protected abstract CompletableFuture<?> stopAsync();
+
+	protected void onStopFailure(Throwable failure) {
+		logger.warn("{} did not stop cleanly", getClass().getSimpleName(), failure);
+	}
+
+	/** Initiates the stop; the future always completes normally. */
+	private CompletableFuture<?> stopAndReportFailure() {
+		CompletableFuture<?> end;
+		try {
+			end = stopAsync();
+		}
+		catch (RuntimeException ex) {
+			end = CompletableFuture.failedFuture(ex);
+		}
+		return end.handle((nothing, failure) -> {
+			if (failure != null) {
+				onStopFailure(failure);
+			}
+			return nothing;
+		});
+	}
+
+	@Override
+	public final void stop() {
+		stopAndReportFailure().join();
+	}
+
+	@Override
+	public final void stop(Runnable callback) {
+		stopAndReportFailure().thenRun(callback);
+	}
+
+	@Override
+	public final boolean isPauseable() {
+		return false;
+	}
+
+	@Override
+	public final int getPhase() {
+		return this.phase;
+	}
+
+}

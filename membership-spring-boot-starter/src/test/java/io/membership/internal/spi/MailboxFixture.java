@@ -1,0 +1,16 @@
+package io.membership.internal.spi;
+
+/** Figures of mailboxes, for tests of the meters that show them. */
+public final class MailboxFixture {
+
+	private MailboxFixture() {
+	}
+
+	/** Counts everything but drops, which have a reason of their own. */
+	public static void countEverything(MailboxMetrics figures) {
+		figures.recordDelivered(1);
+		figures.recordMerged(1);
+		figures.recordFailure();
+	}
+
+}
