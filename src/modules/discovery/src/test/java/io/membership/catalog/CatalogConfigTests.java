@@ -73,12 +73,6 @@ class CatalogConfigTests {
 		assertThat(Maintenance.of(longest + "r").reason()).hasSameSizeAs(longest).endsWith("\u2026");
 	}
 
-	@Test
-	void theConsulTokenIsNotShown() {
-		assertThat(ConsulConfig.of(URI.create("http://consul")).withToken("secret").toString()).contains("token=***")
-			.doesNotContain("secret");
-	}
-
 	@ParameterizedTest
 	@CsvSource({ "3650, true", "3651, false", "999999, false" })
 	void aDurationIsAtMostTenYears(int days, boolean valid) {

@@ -52,10 +52,6 @@ public record ConsulConfig(URI url, @Nullable String token, Duration timeout, Du
 		return new ConsulConfig(url, null, Duration.ofSeconds(5), Duration.ofSeconds(30), Duration.ofHours(1));
 	}
 
-	public ConsulConfig withToken(String value) {
-		return new ConsulConfig(this.url, value, this.timeout, this.timeToLive, this.deregisterAfter);
-	}
-
 	/** Hides the token. */
 	@Override
 	public String toString() {

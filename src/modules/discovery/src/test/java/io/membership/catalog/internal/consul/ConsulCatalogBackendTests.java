@@ -51,9 +51,8 @@ class ConsulCatalogBackendTests {
 	static void start(@TempDir Path folder) {
 		consul = ConsulCluster.startWithAcls(folder);
 		// the agent rejects new tokens until it has learned the ACL version of the server
-		eventually(() -> config = new ConsulConfig(URI.create(consul.agent().url()), null, TIMEOUT, Duration.ofHours(1),
-				Duration.ZERO)
-			.withToken(consul.createToken("service_prefix \"web\" { policy = \"write\" }") + "\n"));
+		eventually(
+				() -> config = withToken(consul.createToken("service_prefix \"web\" { policy = \"write\" }") + "\n"));
 	}
 
 	@AfterAll
@@ -192,7 +191,7 @@ class ConsulCatalogBackendTests {
 		assertThatThrownBy(() -> register(ServiceDefinition.of("db", 80)))
 			.hasMessageContainingAll("403", "Permission denied")
 			.hasMessageNotContaining(config.token());
-		assertThatThrownBy(() -> await(new ConsulCatalogBackend(() -> "one", config.withToken("s3cret\n")).list()))
+		assertThatThrownBy(() -> await(new ConsulCatalogBackend(() -> "one", withToken("s3cret\n")).list()))
 			.hasMessageContainingAll("403", "ACL not found")
 			.hasMessageNotContaining("s3cret");
 	}
@@ -214,6 +213,10 @@ class ConsulCatalogBackendTests {
 
 	private static <T> T await(CompletableFuture<T> future) {
 		return result(future, "the response of Consul");
+	}
+
+	private static ConsulConfig withToken(String token) {
+		return new ConsulConfig(URI.create(consul.agent().url()), token, TIMEOUT, Duration.ofHours(1), Duration.ZERO);
 	}
 
 }

@@ -23,15 +23,15 @@ class ConsulConfigTests {
 
 	@Test
 	void aTokenIsStrippedAndNotShown() {
-		assertThat(this.config.withToken(" s3cret\r\n").token()).isEqualTo("s3cret");
-		assertThat(this.config.withToken("\n").token()).isNull();
-		assertThat(this.config.withToken("s3cret").toString()).doesNotContain("s3cret");
+		assertThat(withToken(" s3cret\r\n").token()).isEqualTo("s3cret");
+		assertThat(withToken("\n").token()).isNull();
+		assertThat(withToken("s3cret").toString()).contains("token=***").doesNotContain("s3cret");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "s3cret\nx", "s3cret\0", "s3cret x", "\ufeffs3cret", "s3cret\u20ac" })
 	void aTokenThatCannotBeAHeaderIsRejectedWithoutQuotingIt(String token) {
-		assertThatIllegalArgumentException().isThrownBy(() -> this.config.withToken(token))
+		assertThatIllegalArgumentException().isThrownBy(() -> withToken(token))
 			.withMessageNotContaining("s3cret")
 			.withNoCause();
 	}
@@ -82,6 +82,11 @@ class ConsulConfigTests {
 		}
 		assertThat(Json.write(Json.parse(" {\"a\" : [1, true, null, \"\\u00fc\\n\"], \"b\":{}} ")))
 			.isEqualTo("{\"a\":[1,true,null,\"\u00fc\\n\"],\"b\":{}}");
+	}
+
+	private ConsulConfig withToken(String token) {
+		return new ConsulConfig(this.config.url(), token, this.config.timeout(), this.config.timeToLive(),
+				this.config.deregisterAfter());
 	}
 
 }
