@@ -753,7 +753,7 @@
 							<execution>
 								<id>requests</id>
 								<configuration>
-									<targetClasses>*.ExtensionHost*,*.InboundRequests*,*.PushPull*,*.SocketFailureDetector*,*.Streams*</targetClasses>
+									<targetClasses>*.DefaultExtensionHost*,*.InboundRequests*,*.PushPull*,*.SocketFailureDetector*,*.Streams*</targetClasses>
 									<targetTests>*.AddressReuseTests*,*.ExtensionHostTests*,*.PushPullTests*,*.SocketFailureDetectorFuzzTests*,*.UnauthenticatedStreamTests*</targetTests>
 									<mutationThreshold>42</mutationThreshold>
 								</configuration>

@@ -15,6 +15,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
@@ -26,6 +28,36 @@ import io.membership.cluster.internal.members.ClusterView;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.internal.netty.NettyTransportFactory;
+import io.membership.internal.spi.AnnouncingSeedProvider;
+import io.membership.internal.spi.ArrivalException;
+import io.membership.internal.spi.ArrivalSteps;
+import io.membership.internal.spi.ByteReader;
+import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.Capabilities;
+import io.membership.internal.spi.ChannelSupport;
+import io.membership.internal.spi.CompositeSeedProvider;
+import io.membership.internal.spi.Coordinate;
+import io.membership.internal.spi.Exposure;
+import io.membership.internal.spi.ExtensionHandler;
+import io.membership.internal.spi.ExtensionHost;
+import io.membership.internal.spi.ExtensionMessage;
+import io.membership.internal.spi.GossipDrop;
+import io.membership.internal.spi.InterfaceAddresses;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.InternalMembership;
+import io.membership.internal.spi.MemberDetails;
+import io.membership.internal.spi.MessageTooLargeException;
+import io.membership.internal.spi.ProtocolExtension;
+import io.membership.internal.spi.RegexCost;
+import io.membership.internal.spi.SafeText;
+import io.membership.internal.spi.Secrets;
+import io.membership.internal.spi.SettingRules;
+import io.membership.internal.spi.TraceParent;
+import io.membership.internal.spi.Transfer;
+import io.membership.internal.spi.ViewReport;
+import io.membership.internal.spi.WireDrop;
+import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,8 +65,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -49,9 +83,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("checks")
 class ArchitectureTest {
 
+	// Each type of the modules' seam belongs to a layer, and follows that layer's rules.
+
+	private static final DescribedPredicate<JavaClass> SHARED = resideInAnyPackage("io.membership",
+			"io.membership.internal")
+		.or(belongToAnyOf(InterfaceAddresses.class, MemberDetails.class, RegexCost.class, SafeText.class, Secrets.class,
+				SettingRules.class));
+
+	private static final DescribedPredicate<JavaClass> WIRE = resideInAnyPackage("io.membership.internal.wire..",
+			"io.membership.internal.spi.msgpack")
+		.or(belongToAnyOf(ByteReader.class, ByteWriter.class, ExtensionMessage.class, WireDrop.class,
+				WireException.class));
+
+	private static final DescribedPredicate<JavaClass> GOSSIP = resideInAPackage("io.membership.gossip..")
+		.or(belongToAnyOf(ArrivalException.class, ArrivalSteps.class, Capabilities.class, ChannelSupport.class,
+				CompositeSeedProvider.class, Exposure.class, ExtensionHandler.class, ExtensionHost.class,
+				GossipDrop.class, InternalMemberlist.class, InternalMembership.class, ProtocolExtension.class,
+				Transfer.class));
+
+	private static final DescribedPredicate<JavaClass> CLUSTER_SEAM = belongToAnyOf(InternalCluster.class,
+			MessageTooLargeException.class, TraceParent.class, ViewReport.class);
+
+	private static final DescribedPredicate<JavaClass> CLUSTER = resideInAPackage("io.membership.cluster..")
+		.or(CLUSTER_SEAM)
+		.or(belongToAnyOf(Coordinate.class));
+
+	private static final DescribedPredicate<JavaClass> SEEDS = resideInAPackage("io.membership.seeds..")
+		.or(belongToAnyOf(AnnouncingSeedProvider.class));
+
+	/** Includes the rest of the seam, so a new type starts in the lowest layer. */
+	private static final DescribedPredicate<JavaClass> RUNTIME = resideInAnyPackage("io.membership.internal.runtime..",
+			"io.membership.internal.spi")
+		.and(not(SHARED.or(WIRE).or(GOSSIP).or(CLUSTER).or(SEEDS)));
+
 	/** What must run the same in the simulator and on Netty. */
-	private static final String[] DETERMINISTIC = { "io.membership.internal.wire..", "io.membership.gossip..",
-			"io.membership.cluster.." };
+	private static final DescribedPredicate<JavaClass> DETERMINISTIC = WIRE.or(GOSSIP).or(CLUSTER);
 
 	private static final JavaClasses classes = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -63,17 +129,17 @@ class ArchitectureTest {
 		ArchRule rule = layeredArchitecture().consideringOnlyDependenciesInLayers()
 			.withOptionalLayers(true)
 			.layer("runtime")
-			.definedBy("io.membership.internal.runtime..")
+			.definedBy(RUNTIME)
 			.layer("netty")
 			.definedBy("io.membership.internal.netty..")
 			.layer("wire")
-			.definedBy("io.membership.internal.wire..")
+			.definedBy(WIRE)
 			.layer("gossip")
-			.definedBy("io.membership.gossip..")
+			.definedBy(GOSSIP)
 			.layer("cluster")
-			.definedBy("io.membership.cluster..")
+			.definedBy(CLUSTER)
 			.layer("seeds")
-			.definedBy("io.membership.seeds..")
+			.definedBy(SEEDS)
 			.whereLayer("runtime")
 			.mayNotAccessAnyLayer()
 			.whereLayer("netty")
@@ -98,17 +164,21 @@ class ArchitectureTest {
 	 */
 	@Test
 	void theRootPackageDependsOnNoLayer() {
-		noClasses().that()
-			.resideInAnyPackage("io.membership", "io.membership.internal")
+		noClasses().that(SHARED)
 			.should()
-			.dependOnClassesThat(
-					resideInAPackage("io.membership.*..").and(not(resideInAPackage("io.membership.internal"))))
+			.dependOnClassesThat(resideInAPackage("io.membership..").and(not(SHARED)))
 			.check(classes);
 	}
 
 	@Test
 	void thePackagesAreFreeOfCycles() {
-		slices().matching("io.membership.(*)..").should().beFreeOfCycles().allowEmptyShould(true).check(classes);
+		slices().matching("io.membership.(*)..")
+			.should()
+			.beFreeOfCycles()
+			// the types of the seam that belong to a higher layer
+			.ignoreDependency(resideInAPackage("io.membership.internal.spi").and(GOSSIP.or(CLUSTER).or(SEEDS)),
+					DescribedPredicate.alwaysTrue())
+			.check(classes);
 	}
 
 	/** Each internal package uses only those that are listed before it. */
@@ -131,8 +201,7 @@ class ArchitectureTest {
 
 	@Test
 	void onlyTheTwoProtocolLayersUseTheirInternalPackages() {
-		noClasses().that()
-			.resideOutsideOfPackages("io.membership.gossip..", "io.membership.cluster..")
+		noClasses().that(not(GOSSIP.or(CLUSTER)))
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("io.membership.gossip.internal.*", "io.membership.cluster.internal.*")
@@ -144,10 +213,14 @@ class ArchitectureTest {
 		noClasses().that()
 			.resideInAnyPackage("..cluster.keys", "..cluster.internal.keys", "..cluster.internal.snapshot",
 					"..cluster.internal.coordinate", "..cluster.internal.file")
+			.or()
+			.belongToAnyOf(Coordinate.class)
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("io.membership.cluster", "io.membership.cluster.internal",
 					"io.membership.cluster.internal.[config|base|members|events|query|node]")
+			.orShould()
+			.dependOnClassesThat(CLUSTER_SEAM)
 			.check(classes);
 	}
 
@@ -173,8 +246,7 @@ class ArchitectureTest {
 
 	@Test
 	void theProtocolUsesNoThreadsOrLocks() {
-		noClasses().that()
-			.resideInAnyPackage(DETERMINISTIC)
+		noClasses().that(DETERMINISTIC)
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("java.util.concurrent.locks..")
@@ -184,8 +256,7 @@ class ArchitectureTest {
 			.allowEmptyShould(true)
 			.check(classes);
 		methods().that()
-			.areDeclaredInClassesThat()
-			.resideInAnyPackage(DETERMINISTIC)
+			.areDeclaredInClassesThat(DETERMINISTIC)
 			// application threads read these two
 			.and()
 			.areDeclaredInClassesThat()
@@ -198,8 +269,7 @@ class ArchitectureTest {
 
 	@Test
 	void theProtocolCreatesNoRandomGenerator() {
-		noClasses().that()
-			.resideInAnyPackage(DETERMINISTIC)
+		noClasses().that(DETERMINISTIC)
 			.should()
 			.dependOnClassesThat()
 			.belongToAnyOf(Random.class, ThreadLocalRandom.class, SplittableRandom.class)
@@ -211,8 +281,7 @@ class ArchitectureTest {
 
 	@Test
 	void theProtocolDoesNotReadTheSystemClock() {
-		noClasses().that()
-			.resideInAnyPackage(DETERMINISTIC)
+		noClasses().that(DETERMINISTIC)
 			.should()
 			.callMethod(System.class, "nanoTime")
 			.orShould()
@@ -228,8 +297,7 @@ class ArchitectureTest {
 
 	@Test
 	void theProtocolOpensNoSocket() {
-		noClasses().that()
-			.resideInAnyPackage(DETERMINISTIC)
+		noClasses().that(DETERMINISTIC)
 			.should()
 			.dependOnClassesThat()
 			.belongToAnyOf(Socket.class, ServerSocket.class, DatagramSocket.class)

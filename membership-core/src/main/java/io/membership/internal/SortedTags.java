@@ -3,12 +3,10 @@ package io.membership.internal;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.membership.internal.spi.Secrets;
@@ -38,20 +36,6 @@ public final class SortedTags extends AbstractMap<String, String> {
 			return tags;
 		}
 		return tags.isEmpty() ? Map.of() : new SortedTags(tags);
-	}
-
-	/** Returns a test for tags that include the required ones. It allocates nothing. */
-	public static Predicate<Map<String, String>> including(Map<String, String> required) {
-		List<Entry<String, String>> entries = List.copyOf(required.entrySet());
-		return (tags) -> {
-			for (int i = 0; i < entries.size(); i++) {
-				String value = tags.get(entries.get(i).getKey());
-				if (value == null || !value.equals(entries.get(i).getValue())) {
-					return false;
-				}
-			}
-			return true;
-		};
 	}
 
 	@Override

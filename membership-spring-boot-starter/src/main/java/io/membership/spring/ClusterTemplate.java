@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.gossip.Membership;
-import io.membership.internal.SortedTags;
+import io.membership.internal.spi.MemberDetails;
 import io.membership.spring.event.MemberEvent;
 import io.membership.spring.internal.DefaultClusterTemplate;
 import io.membership.spring.internal.spi.MessageObserver;
@@ -91,7 +91,7 @@ public interface ClusterTemplate {
 	 * @return an immutable snapshot, sorted by name
 	 */
 	default List<ClusterMember> members(Map<String, String> tags) {
-		Predicate<Map<String, String>> matches = SortedTags.including(tags);
+		Predicate<Map<String, String>> matches = MemberDetails.tagsIncluding(tags);
 		return members().stream().filter((member) -> matches.test(member.tags())).toList();
 	}
 

@@ -10,6 +10,8 @@ import io.membership.testing.MainClasses;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -23,7 +25,15 @@ class StarterArchitectureTests {
 
 	@Test
 	void onlyTheAutoConfigurationDependsOnTheOtherPackages() {
-		slices().matching("io.membership.spring.internal.(*)..").should().beFreeOfCycles().check(classes);
+		slices().matching("io.membership.spring.internal.(*)..")
+			.should()
+			.beFreeOfCycles()
+			// All packages use the seam, which is implemented with the help of these
+			// classes.
+			.ignoreDependency(resideInAPackage("..spring.internal.spi"),
+					nameMatching(".*\\.(AddressProperty|AsyncResult|HandlerTypes|MembershipJoinException"
+							+ "|MembershipProperties|PropertyBindHandler|Setting)"))
+			.check(classes);
 		noClasses().that()
 			.resideOutsideOfPackages("io.membership.spring.autoconfigure..",
 					"io.membership.spring.internal.[container|diagnostics]")
@@ -47,7 +57,10 @@ class StarterArchitectureTests {
 	void aMemberNeedsNeitherActuatorNorMicrometer() {
 		noClasses().that()
 			.resideInAnyPackage("io.membership.spring.event..", "io.membership.spring.internal.[context|event|handler]",
-					"io.membership.spring.internal.lifecycle..", "io.membership.spring.autoconfigure")
+					"io.membership.spring.internal.[lifecycle|spi]", "io.membership.spring.autoconfigure")
+			.and()
+			.haveNameNotMatching(
+					".*\\.spi\\.(Meter\\w+|ClusterNameTag|BadRequestException|EndpointResponses|ErrorDescriptor)")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("io.micrometer..", "org.springframework.boot.actuate..",

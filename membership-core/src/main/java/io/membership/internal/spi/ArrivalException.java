@@ -1,7 +1,5 @@
 package io.membership.internal.spi;
 
-import io.membership.gossip.internal.advice.Advice;
-
 /** Reports that a member was refused by its seeds, or could not fetch their state. */
 public final class ArrivalException extends IllegalStateException {
 
@@ -11,10 +9,10 @@ public final class ArrivalException extends IllegalStateException {
 
 	private final String action;
 
-	public ArrivalException(Advice advice) {
-		super(advice.toString());
-		this.problem = advice.problem();
-		this.action = advice.action();
+	public ArrivalException(String problem, String action) {
+		super(problem + " " + action);
+		this.problem = problem;
+		this.action = action;
 	}
 
 	public String problem() {

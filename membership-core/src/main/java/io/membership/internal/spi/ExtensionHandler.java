@@ -4,7 +4,6 @@ import java.net.InetSocketAddress;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.internal.wire.Message;
 
 /** A {@code ProtocolExtension} in one run of a member. Called on the event loop. */
 public interface ExtensionHandler {
@@ -15,9 +14,9 @@ public interface ExtensionHandler {
 
 	/**
 	 * Called for each change of another node in the gossip layer's table.
-	 * @param state its state, with its capabilities and its run
+	 * @param node its name, its run and what it supports
 	 */
-	default void onNodeChanged(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
+	default void onNodeChanged(Capabilities node, InetSocketAddress address, MemberStatus status) {
 	}
 
 	/**
@@ -33,7 +32,7 @@ public interface ExtensionHandler {
 	 * @param message untrusted bytes
 	 * @throws WireException if the message is malformed
 	 */
-	default void receive(Message.Extension message) throws WireException {
+	default void receive(ExtensionMessage message) throws WireException {
 	}
 
 	/**

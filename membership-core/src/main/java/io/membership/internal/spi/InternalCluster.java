@@ -1,11 +1,13 @@
 package io.membership.internal.spi;
 
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
+import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
@@ -16,11 +18,19 @@ import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.cluster.internal.node.DefaultCluster;
+import io.membership.internal.wire.Tags;
 import org.jspecify.annotations.Nullable;
 
 /** The operations of a {@link Cluster} that only the starter and the modules use. */
 public interface InternalCluster extends Cluster, InternalMembership {
+
+	/** Starts the names of the queries that members answer themselves. */
+	String INTERNAL_QUERY_PREFIX = DefaultQueryRequest.INTERNAL_PREFIX;
+
+	/** The limit of all encoded tags of a member. */
+	int MAX_TAGS_BYTES = Tags.MAX_BYTES;
 
 	static InternalCluster of(Cluster member) {
 		return (InternalCluster) InternalMembership.of(member);
@@ -80,6 +90,7 @@ public interface InternalCluster extends Cluster, InternalMembership {
 	 */
 	void whenNameLostOrHeld(Runnable action);
 
+	/** Returns all counters and gauges, for the starter. Modules may not use them. */
 	ClusterMetrics metrics();
 
 	/**
@@ -108,5 +119,25 @@ public interface InternalCluster extends Cluster, InternalMembership {
 	 */
 	CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce,
 			@Nullable String traceParent);
+
+	/** Counts the members with a status. Suspected members also count as alive. */
+	default int count(MemberStatus status) {
+		return metrics().members(status);
+	}
+
+	/** Returns the metrics that the mailboxes of this member's listeners share. */
+	default MailboxMetrics listenerMetrics() {
+		return metrics().listeners();
+	}
+
+	/**
+	 * Returns a Lamport time, a queue depth or the number of coordinate resets.
+	 * @param name its name in the output of {@code serf info}, such as {@code event_time}
+	 * @return its current value, which is unsigned
+	 * @throws IllegalArgumentException if there is no such value
+	 */
+	default long stat(String name) {
+		return metrics().value(ClusterMetrics.Gauge.valueOf(name.toUpperCase(Locale.ROOT)));
+	}
 
 }

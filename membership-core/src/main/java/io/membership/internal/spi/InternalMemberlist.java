@@ -78,6 +78,34 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 	 */
 	Subscription subscribePaused(String name, MemberlistListener listener);
 
+	/** Returns all counters and gauges, for the starter. Modules may not use them. */
 	MemberlistMetrics metrics();
+
+	/** Returns how often this member has refuted a claim about itself. */
+	default long refutations() {
+		return metrics().count(MemberlistMetrics.Counter.REFUTATIONS);
+	}
+
+	/** Returns the pauses of this member so far. */
+	default Stalls stalls() {
+		MemberlistMetrics metrics = metrics();
+		return new Stalls(metrics.count(MemberlistMetrics.Counter.STALLS), metrics.lastStallNanos(),
+				metrics.totalStallNanos());
+	}
+
+	/** Counts a received message that a module has dropped. */
+	default void recordDrop(DropReason reason) {
+		metrics().increment(reason);
+	}
+
+	/**
+	 * The pauses of a member.
+	 *
+	 * @param count their number
+	 * @param lastNanos the length of the latest
+	 * @param totalNanos the length of all
+	 */
+	record Stalls(long count, long lastNanos, long totalNanos) {
+	}
 
 }

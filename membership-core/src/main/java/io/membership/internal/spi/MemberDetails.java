@@ -6,8 +6,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -106,6 +108,20 @@ public record MemberDetails(String name, InetSocketAddress address, Map<String, 
 		return new MemberDetails(Objects.requireNonNull(json.name()), new InetSocketAddress(host, uri.getPort()),
 				json.tags(), json.status(), false, json.since(), 0, ProtocolVersions.UNKNOWN, null, false, 0,
 				json.failureConfirmed());
+	}
+
+	/** Returns a test of whether a member's tags include the required ones. */
+	public static Predicate<Map<String, String>> tagsIncluding(Map<String, String> required) {
+		List<Map.Entry<String, String>> entries = List.copyOf(required.entrySet());
+		return (tags) -> {
+			for (int i = 0; i < entries.size(); i++) {
+				String value = tags.get(entries.get(i).getKey());
+				if (value == null || !value.equals(entries.get(i).getValue())) {
+					return false;
+				}
+			}
+			return true;
+		};
 	}
 
 	@Override

@@ -1,7 +1,5 @@
 package io.membership.internal.spi;
 
-import io.membership.gossip.internal.node.ExtensionHost;
-
 /**
  * Handles the extension messages of reliable topics and state channels, which an optional
  * module implements. A member has at most one extension, and announces that it has one,

@@ -1,10 +1,12 @@
 package io.membership.internal.spi;
 
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 
 /**
- * A string hash that is stable across processes and releases, so that members can agree
- * on a result without communicating. It is not collision resistant.
+ * Hashes that are stable across processes and releases, so that members can agree on a
+ * result without communicating. Only {@link #sha256} is collision resistant.
  */
 public final class StableHash {
 
@@ -57,6 +59,16 @@ public final class StableHash {
 		long mixed = (hash ^ (hash >>> 33)) * 0xff51afd7ed558ccdL;
 		mixed = (mixed ^ (mixed >>> 33)) * 0xc4ceb9fe1a85ec53L;
 		return mixed ^ (mixed >>> 33);
+	}
+
+	/** Returns the SHA-256 digest, for where a peer must not find a collision. */
+	public static byte[] sha256(byte[] bytes) {
+		try {
+			return MessageDigest.getInstance("SHA-256").digest(bytes);
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("SHA-256 is not available in this JVM", ex);
+		}
 	}
 
 }

@@ -2,21 +2,22 @@ package io.membership.internal.spi;
 
 import java.io.IOException;
 
-import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A message that waits for its turn on a link. Its methods are called on the event loop,
  * never from within the call that queues it. Unless it is withdrawn or the member stops,
  * exactly one of {@link #acknowledged} and {@link #failed} is called.
+ *
+ * @param <M> the type of the message
  */
-public interface Transfer {
+public interface Transfer<M> {
 
 	/**
 	 * Called at most once, when its turn has come.
 	 * @return a user or extension message, or {@code null} to withdraw it
 	 */
-	@Nullable Message message();
+	@Nullable M message();
 
 	/** The peer has read the message. */
 	default void acknowledged() {

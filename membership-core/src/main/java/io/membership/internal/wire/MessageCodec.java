@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.spi.msgpack.MsgpackReader;
@@ -16,7 +17,7 @@ import io.membership.internal.spi.msgpack.MsgpackWriter;
  */
 public final class MessageCodec {
 
-	private static final List<Message.Extension.Kind> EXTENSION_KINDS = List.of(Message.Extension.Kind.values());
+	private static final List<ExtensionMessage.Kind> EXTENSION_KINDS = List.of(ExtensionMessage.Kind.values());
 
 	private MessageCodec() {
 	}
@@ -39,7 +40,7 @@ public final class MessageCodec {
 			case ALIVE -> MessageSchemas.writeAlive(out, (Message.Alive) message);
 			case DEAD -> MessageSchemas.writeDead(out, (Message.Dead) message);
 			case USER -> out.raw(((Message.User) message).payload());
-			case EXTENSION -> writeExtension(out, (Message.Extension) message);
+			case EXTENSION -> writeExtension(out, (ExtensionMessage) message);
 			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no packet form");
 		}
@@ -86,8 +87,8 @@ public final class MessageCodec {
 			case ERROR -> MessageSchemas.writeErrorReply(out, (Message.ErrorReply) message);
 			case USER ->
 				writeLength(out, ((Message.User) message).payload().length).raw(((Message.User) message).payload());
-			case EXTENSION -> writeExtension(writeLength(out, 1 + ((Message.Extension) message).body().length),
-					(Message.Extension) message);
+			case EXTENSION -> writeExtension(writeLength(out, 1 + ((ExtensionMessage) message).body().length),
+					(ExtensionMessage) message);
 			case PUSH_PULL -> writePushPull(out, (Message.PushPull) message);
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no stream form");
@@ -130,11 +131,11 @@ public final class MessageCodec {
 		return out;
 	}
 
-	private static void writeExtension(MsgpackWriter out, Message.Extension extension) {
+	private static void writeExtension(MsgpackWriter out, ExtensionMessage extension) {
 		out.raw(new byte[] { (byte) extension.kind().ordinal() }).raw(extension.head()).raw(extension.tail());
 	}
 
-	private static Message.Extension readExtension(MsgpackReader in, int length) throws WireException {
+	private static ExtensionMessage readExtension(MsgpackReader in, int length) throws WireException {
 		if (length == 0) {
 			throw new WireException(WireDrop.MALFORMED, "extension message without a kind");
 		}
@@ -142,7 +143,7 @@ public final class MessageCodec {
 		if (kind >= EXTENSION_KINDS.size()) {
 			throw new WireException(WireDrop.UNKNOWN_TYPE, "unknown kind of extension message " + kind);
 		}
-		return new Message.Extension(EXTENSION_KINDS.get(kind), in.raw(length - 1));
+		return new ExtensionMessage(EXTENSION_KINDS.get(kind), in.raw(length - 1));
 	}
 
 	private static Message.PushPull readPushPull(MsgpackReader in) throws WireException {

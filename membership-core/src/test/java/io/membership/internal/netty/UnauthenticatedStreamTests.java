@@ -31,6 +31,7 @@ import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.spi.DropReason;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.MailboxMetrics;
 import io.membership.internal.spi.MemoryBudget;
@@ -138,8 +139,8 @@ class UnauthenticatedStreamTests extends AllSockets {
 		start(UnaryOperator.identity());
 		for (Message request : List.of(new Message.Ping(1, "member", null, 0, ""),
 				new Message.Ping(1, "another", null, 0, ""), new Message.User(new byte[1]),
-				new Message.Extension(Message.Extension.Kind.CHANNEL, new byte[1]),
-				new Message.Extension(Message.Extension.Kind.SEGMENT, new byte[1]), watchRequest("member"),
+				new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, new byte[1]),
+				new ExtensionMessage(ExtensionMessage.Kind.SEGMENT, new byte[1]), watchRequest("member"),
 				watchRequest("another"), stateOfAStranger(false, ScriptedPeer.VSN),
 				stateOfAStranger(true, new byte[] { 9, 9, 9, 0, 0, 0 }))) {
 			sendAndReset(recorded(request));
@@ -160,7 +161,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 		long taken = requestMemory().limit() - 99;
 		requestMemory().adjustUsed(taken);
 		for (Message request : List.of(new Message.User(new byte[100]),
-				new Message.Extension(Message.Extension.Kind.CHANNEL, new byte[100]),
+				new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, new byte[100]),
 				new Message.PushPull(true, List.of(), new byte[100]))) {
 			InboundStreamTests.expectClosed(this.transport.send(recorded(request)));
 		}
@@ -428,7 +429,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	private static Message watchRequest(String name) {
-		return new Message.Extension(Message.Extension.Kind.WATCH, ("\0" + name).getBytes(StandardCharsets.UTF_8));
+		return new ExtensionMessage(ExtensionMessage.Kind.WATCH, ("\0" + name).getBytes(StandardCharsets.UTF_8));
 	}
 
 	private Object parts() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.membership.cluster.internal.AnnouncedTags;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import org.junit.jupiter.api.Test;
@@ -81,7 +82,7 @@ class ExtensionVectorTests {
 
 	@Test
 	void theKindsKeepTheirNumbers() {
-		assertThat(Arrays.stream(Message.Extension.Kind.values()).map(Enum::name)).startsWith("SEGMENT", "STATUS",
+		assertThat(Arrays.stream(ExtensionMessage.Kind.values()).map(Enum::name)).startsWith("SEGMENT", "STATUS",
 				"CHANNEL", "WATCH", "RECIPIENT");
 	}
 

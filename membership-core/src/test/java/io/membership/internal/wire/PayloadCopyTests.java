@@ -2,6 +2,7 @@ package io.membership.internal.wire;
 
 import java.util.List;
 
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,7 @@ class PayloadCopyTests {
 	@Test
 	void aMessageCopiesItsPayloadOnce() {
 		for (Message message : List.of(new Message.User(PAYLOAD),
-				new Message.Extension(Message.Extension.Kind.SEGMENT, PAYLOAD))) {
+				new ExtensionMessage(ExtensionMessage.Kind.SEGMENT, PAYLOAD))) {
 			assertCopiesOnce(() -> MessageCodec.encode(message));
 			assertCopiesOnce(() -> MessageCodec.encodeStream(message));
 		}

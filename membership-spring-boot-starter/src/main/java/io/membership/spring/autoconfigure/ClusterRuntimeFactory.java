@@ -27,7 +27,6 @@ import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.TransportFactory;
-import io.membership.spring.internal.context.PropertyBindHandler;
 import io.membership.spring.internal.context.UnresolvedPlaceholders;
 import io.membership.spring.internal.diagnostics.OccupiedDelegateException;
 import io.membership.spring.internal.properties.MembershipProperties;
@@ -35,6 +34,7 @@ import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 import io.membership.spring.internal.spi.ApplicationBeans;
 import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.spring.internal.spi.LocalNode;
+import io.membership.spring.internal.spi.PropertyValues;
 import io.membership.spring.internal.spi.SeedProviderFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -156,8 +156,7 @@ final class ClusterRuntimeFactory implements ApplicationListener<ApplicationRead
 	 * environment.
 	 */
 	private MemberlistConfig rebindIdentityConfig() {
-		MembershipProperties from = PropertyBindHandler.bind(this.environment, "membership",
-				MembershipProperties.class);
+		MembershipProperties from = PropertyValues.bind(this.environment, "membership", MembershipProperties.class);
 		return new MembershipConfigMapper(from).mapIdentity(NodeName.of(from, this.environment));
 	}
 

@@ -15,8 +15,8 @@ import java.util.Set;
 import io.membership.ConfigException;
 import io.membership.gossip.CidrBlock;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.spring.internal.context.PropertyBindHandler;
 import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.spring.internal.spi.PropertyValues;
 import io.membership.testing.JavaCommand;
 import io.membership.testing.ProgramResult;
 import org.junit.jupiter.api.Tag;
@@ -218,7 +218,7 @@ class MembershipPropertiesTests {
 
 	private static MembershipProperties bind(StandardEnvironment environment) {
 		ConfigurationPropertySources.attach(environment);
-		return PropertyBindHandler.bind(environment, "membership", MembershipProperties.class);
+		return PropertyValues.bind(environment, "membership", MembershipProperties.class);
 	}
 
 	static final class BindToHostName {

@@ -78,7 +78,7 @@ public final class LargeMessages {
 	}
 
 	/** A place in the queue of a link. */
-	private final class Turn implements Transfer {
+	private final class Turn implements Transfer<Message> {
 
 		private final Recipient recipient;
 

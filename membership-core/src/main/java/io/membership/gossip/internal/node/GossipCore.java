@@ -421,8 +421,8 @@ public final class GossipCore {
 
 	private void startExtensionIfReady() {
 		if (this.extension != null && this.runningParts != null) {
-			this.runningParts
-				.attachExtension(this.extension.start(new ExtensionHost(this.runningParts, this.applicationCalls)));
+			this.runningParts.attachExtension(
+					this.extension.start(new DefaultExtensionHost(this.runningParts, this.applicationCalls)));
 		}
 	}
 

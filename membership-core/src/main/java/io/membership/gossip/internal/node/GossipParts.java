@@ -70,6 +70,7 @@ import io.membership.gossip.internal.table.MemberCapacity;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.internal.spi.Capabilities;
 import io.membership.internal.spi.ChannelSupport;
 import io.membership.internal.spi.ExtensionHandler;
 import io.membership.internal.spi.LimitedExecutor;
@@ -350,7 +351,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	}
 
 	private void onNodeChanged(NodeRecord node, MemberStatus status) {
-		this.extension.onNodeChanged(node.state(), node.address(), status);
+		this.extension.onNodeChanged(Capabilities.of(node.state()), node.address(), status);
 	}
 
 	@Override

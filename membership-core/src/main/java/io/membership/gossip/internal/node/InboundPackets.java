@@ -15,6 +15,7 @@ import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.Reachability;
 import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.ExtensionHandler;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.GossipDrop;
 import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
@@ -58,12 +59,12 @@ record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, 
 			case SUSPECT -> this.aliveGate.onSuspect((Message.Suspect) message);
 			case DEAD -> this.aliveGate.onDead((Message.Dead) message);
 			case USER -> this.delegateDispatcher.deliverUserMessage(((Message.User) message).payload());
-			case EXTENSION -> onExtensionMessage(from, (Message.Extension) message);
+			case EXTENSION -> onExtensionMessage(from, (ExtensionMessage) message);
 			case PUSH_PULL, ERROR, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC -> recordDrop(from, WireDrop.UNKNOWN_TYPE);
 		}
 	}
 
-	private void onExtensionMessage(InetSocketAddress from, Message.Extension extension) {
+	private void onExtensionMessage(InetSocketAddress from, ExtensionMessage extension) {
 		try {
 			switch (extension.kind()) {
 				case SEGMENT, STATUS -> this.extension.get().receive(extension);
@@ -110,7 +111,7 @@ record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, 
 			this.hasMessage = true;
 			try {
 				if (this.expectedGreeting != null) {
-					if (!(message instanceof Message.Extension)
+					if (!(message instanceof ExtensionMessage)
 							|| !Arrays.equals(MessageCodec.encode(message), this.expectedGreeting)) {
 						onDropped(GossipDrop.WRONG_NODE);
 					}
@@ -118,9 +119,9 @@ record InboundPackets(NodeContext context, PacketCodec codec, AckHandlers acks, 
 				else if (message instanceof Message.User user) {
 					InboundPackets.this.delegateDispatcher.deliverUserMessage(user.payload());
 				}
-				else if (message instanceof Message.Extension extension
-						&& extension.kind() != Message.Extension.Kind.WATCH
-						&& extension.kind() != Message.Extension.Kind.RECIPIENT) {
+				else if (message instanceof ExtensionMessage extension
+						&& extension.kind() != ExtensionMessage.Kind.WATCH
+						&& extension.kind() != ExtensionMessage.Kind.RECIPIENT) {
 					InboundPackets.this.extension.get().receive(extension);
 				}
 				else {

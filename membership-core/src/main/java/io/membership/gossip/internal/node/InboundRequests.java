@@ -17,6 +17,7 @@ import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
 import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.ExtensionHandler;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.LimitedExecutor;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.WireDrop;
@@ -136,7 +137,7 @@ final class InboundRequests {
 		if (message instanceof Message.PushPull state) {
 			return state.userState().length + state.nodes().stream().mapToLong(InboundRequests::estimateBytes).sum();
 		}
-		if (message instanceof Message.Extension extension) {
+		if (message instanceof ExtensionMessage extension) {
 			return extension.body().length;
 		}
 		return (message instanceof Message.User user) ? user.payload().length : 0;
@@ -234,7 +235,7 @@ final class InboundRequests {
 			else if (message instanceof Message.PushPull state) {
 				onPushPull(state);
 			}
-			else if (message instanceof Message.Extension extension) {
+			else if (message instanceof ExtensionMessage extension) {
 				onExtensionMessage(extension.kind(), extension.body());
 			}
 			else if (message instanceof Message.User user) {
@@ -249,14 +250,14 @@ final class InboundRequests {
 			}
 		}
 
-		private void onExtensionMessage(Message.Extension.Kind kind, byte[] body) {
+		private void onExtensionMessage(ExtensionMessage.Kind kind, byte[] body) {
 			switch (kind) {
 				case WATCH -> InboundRequests.this.socketFailureDetector.acceptWatchRequest(this.from, body, this.reply,
 						InboundRequests.this.codec);
 				case CHANNEL, SEGMENT, STATUS -> {
 					this.reply.close();
 					try {
-						InboundRequests.this.extension.get().receive(new Message.Extension(kind, body));
+						InboundRequests.this.extension.get().receive(new ExtensionMessage(kind, body));
 					}
 					catch (WireException ex) {
 						recordDrop(ex.reason(), this.from);

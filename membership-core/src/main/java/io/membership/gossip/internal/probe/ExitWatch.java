@@ -9,6 +9,7 @@ import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -82,7 +83,7 @@ final class ExitWatch {
 	}
 
 	private static Message createWatchMessage(byte[] body) {
-		return new Message.Extension(Message.Extension.Kind.WATCH, body);
+		return new ExtensionMessage(ExtensionMessage.Kind.WATCH, body);
 	}
 
 	void close() {
@@ -143,7 +144,7 @@ final class ExitWatch {
 
 		@Override
 		public void onReply(Message reply) {
-			if (reply instanceof Message.Extension extension && extension.kind() == Message.Extension.Kind.WATCH
+			if (reply instanceof ExtensionMessage extension && extension.kind() == ExtensionMessage.Kind.WATCH
 					&& extension.body().length >= Long.BYTES) {
 				this.peerRunId = ByteBuffer.wrap(extension.body()).getLong();
 				reportExitIfProven();

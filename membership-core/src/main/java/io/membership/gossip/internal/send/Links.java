@@ -12,6 +12,7 @@ import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.Transport.LinkTransfer;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.Transfer;
 import io.membership.internal.wire.Message;
@@ -59,7 +60,7 @@ public final class Links {
 	 * Sends a message that the peer handles like one from a packet. Messages to one peer
 	 * keep their order while its link lasts.
 	 */
-	public void send(String member, InetSocketAddress to, Transfer transfer) {
+	public void send(String member, InetSocketAddress to, Transfer<? extends Message> transfer) {
 		if (isSupportedBy(member)) {
 			this.transport.sendOnLink(member, to, new EncodingTransfer(member, transfer));
 			return;
@@ -82,9 +83,9 @@ public final class Links {
 
 		private final String member;
 
-		private final Transfer transfer;
+		private final Transfer<? extends Message> transfer;
 
-		EncodingTransfer(String member, Transfer transfer) {
+		EncodingTransfer(String member, Transfer<? extends Message> transfer) {
 			this.member = member;
 			this.transfer = transfer;
 		}
@@ -121,7 +122,7 @@ public final class Links {
 	/** The messages for a peer without links. One at a time needs no budget. */
 	private final class StreamQueue {
 
-		private final Deque<Transfer> waiting = new ArrayDeque<>();
+		private final Deque<Transfer<? extends Message>> waiting = new ArrayDeque<>();
 
 		private final InetSocketAddress to;
 
@@ -135,7 +136,7 @@ public final class Links {
 			int limit = Links.this.context.config().transport().maxInboundStreamsPerAddress() / 4;
 			while (!this.waiting.isEmpty() && (this.openStreams == 0
 					|| (this.openStreams < limit && Links.this.bytesOnStreams < Links.this.budgetBytes))) {
-				Transfer transfer = this.waiting.remove();
+				Transfer<? extends Message> transfer = this.waiting.remove();
 				Message message = transfer.message();
 				if (message != null) {
 					startStream(transfer, message);
@@ -146,8 +147,8 @@ public final class Links {
 			}
 		}
 
-		private void startStream(Transfer transfer, Message message) {
-			int size = STREAM_OVERHEAD_BYTES + ((message instanceof Message.Extension extension)
+		private void startStream(Transfer<? extends Message> transfer, Message message) {
+			int size = STREAM_OVERHEAD_BYTES + ((message instanceof ExtensionMessage extension)
 					? extension.body().length : ((Message.User) message).payload().length);
 			this.openStreams++;
 			Links.this.bytesOnStreams += size;

@@ -12,6 +12,7 @@ import io.membership.gossip.internal.table.MemberView;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.PacketCodec;
@@ -131,7 +132,7 @@ public final class PacketSender {
 	 * Sends an extension message. It is not compressed: the attempt would cost more than
 	 * sending it.
 	 */
-	public void sendExtension(InetSocketAddress to, Message.Extension message) {
+	public void sendExtension(InetSocketAddress to, ExtensionMessage message) {
 		sendPacket(to, this.codec.encodeUncompressed(MessageCodec.encode(message)), null);
 	}
 

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.zip.CRC32;
 
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 
@@ -22,16 +23,16 @@ public final class Recipient {
 	}
 
 	static byte[] encode(String name) {
-		return MessageCodec.encode(new Message.Extension(Message.Extension.Kind.RECIPIENT, checksum(name)));
+		return MessageCodec.encode(new ExtensionMessage(ExtensionMessage.Kind.RECIPIENT, checksum(name)));
 	}
 
 	/**
 	 * Returns the message that opens a link to a member. The peer chooses the challenge,
 	 * so it travels in a message that has no effect anywhere else.
 	 */
-	public static Message.Extension greeting(String name, byte[] challenge) {
+	public static ExtensionMessage greeting(String name, byte[] challenge) {
 		byte[] body = ByteBuffer.allocate(challenge.length + Integer.BYTES).put(challenge).put(checksum(name)).array();
-		return new Message.Extension(Message.Extension.Kind.RECIPIENT, body);
+		return new ExtensionMessage(ExtensionMessage.Kind.RECIPIENT, body);
 	}
 
 	/**
@@ -41,7 +42,7 @@ public final class Recipient {
 		if (message instanceof Message.Ping ping) {
 			return !ping.node().isEmpty() && !ping.node().equals(name);
 		}
-		return message instanceof Message.Extension extension && extension.kind() == Message.Extension.Kind.RECIPIENT
+		return message instanceof ExtensionMessage extension && extension.kind() == ExtensionMessage.Kind.RECIPIENT
 				&& !Arrays.equals(extension.body(), checksum(name));
 	}
 

@@ -328,7 +328,7 @@ public final class Arrival implements ArrivalSteps {
 	private void fail(ArrivalState outcome, Advice advice) {
 		logger.warn("This member has not joined its cluster. {}", advice);
 		leaveSearch(outcome);
-		this.decided.completeExceptionally(new ArrivalException(advice));
+		this.decided.completeExceptionally(new ArrivalException(advice.problem(), advice.action()));
 	}
 
 	private void leaveSearch(ArrivalState outcome) {

@@ -5,6 +5,7 @@ import java.util.Map;
 
 import io.membership.internal.spi.WireException;
 import io.membership.internal.spi.msgpack.MsgpackReader.Decoder;
+import io.membership.internal.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -200,6 +201,11 @@ public final class StructReader {
 	 */
 	public Map<String, String> textMap(String name) throws WireException {
 		return field(name, (value) -> value.map(MsgpackReader::text), Map.of());
+	}
+
+	/** Returns the bytes of a field; treats an absent field as empty. */
+	public byte[] bytesOrEmpty(String name) throws WireException {
+		return WireBytes.orEmpty(bytes(name));
 	}
 
 }

@@ -11,8 +11,9 @@ import io.membership.gossip.ScriptedPeer;
 import io.membership.gossip.StreamPeer;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.spi.ExtensionHandler;
+import io.membership.internal.spi.ExtensionHost;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.InternalMemberlist;
-import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,7 @@ class ExtensionHostTests {
 	private void sendAtOnce(int bytes, List<InetSocketAddress> recipients) {
 		this.reached.clear();
 		this.failed.clear();
-		Message.Extension message = new Message.Extension(Message.Extension.Kind.CHANNEL, new byte[bytes]);
+		ExtensionMessage message = new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, new byte[bytes]);
 		this.member.runtime()
 			.execute(() -> recipients.forEach((to) -> this.host.sendOnStream(to, message, () -> this.reached.add(to),
 					(cause) -> this.failed.add(to))));

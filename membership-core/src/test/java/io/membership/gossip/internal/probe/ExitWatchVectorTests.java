@@ -1,5 +1,6 @@
 package io.membership.gossip.internal.probe;
 
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.ExtensionVectors;
 import io.membership.internal.wire.Message;
@@ -12,7 +13,7 @@ class ExitWatchVectorTests {
 
 	@Test
 	void theRequestAndTheReplyMatchTheirVectors() throws WireException {
-		Message request = new Message.Extension(Message.Extension.Kind.WATCH, ExitWatch.encodeRequest("a", true));
+		Message request = new ExtensionMessage(ExtensionMessage.Kind.WATCH, ExitWatch.encodeRequest("a", true));
 		Message reply = ExitWatch.createReply(ExtensionVectors.RUN);
 		assertThat(ExtensionVectors.stream("watch-request")).usingRecursiveComparison().isEqualTo(request);
 		assertThat(ExtensionVectors.stream("watch-reply")).usingRecursiveComparison().isEqualTo(reply);

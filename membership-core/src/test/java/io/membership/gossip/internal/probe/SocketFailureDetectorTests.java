@@ -8,6 +8,7 @@ import io.membership.MemberStatus;
 import io.membership.gossip.Member;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.GossipDrop;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.Message;
@@ -84,8 +85,8 @@ class SocketFailureDetectorTests {
 				ScriptedPeer.VSN, Message.Alive.CAPABILITY_EXIT_WATCH, 1));
 		ScriptedPeer plain = ScriptedPeer.joined(this.cluster, "plain", a);
 		this.cluster.advance(Duration.ofSeconds(70));
-		assertThat(b.heard(Message.Extension.class)).hasSizeBetween(20, 32);
-		assertThat(plain.heard(Message.Extension.class)).isEmpty();
+		assertThat(b.heard(ExtensionMessage.class)).hasSizeBetween(20, 32);
+		assertThat(plain.heard(ExtensionMessage.class)).isEmpty();
 		assertThat(a.memberEvents("b")).containsExactly(MemberChange.JOINED);
 		assertThat(InternalMemberlist.of(a.memberlist()).metrics().drops(GossipDrop.WATCH_FAILED)).isPositive();
 		assertThat(this.cluster.await(a.memberlist().diagnose()).findings())

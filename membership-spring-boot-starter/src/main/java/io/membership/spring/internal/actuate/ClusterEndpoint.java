@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.internal.SortedTags;
+import io.membership.internal.spi.MemberDetails;
 import io.membership.spring.actuate.ClusterEndpointContributor;
 import io.membership.spring.internal.spi.BadRequestException;
 import io.membership.spring.internal.spi.EndpointFutures;
@@ -81,7 +81,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 		Map<String, Object> sections = new LinkedHashMap<>();
 		this.contributors.forEach((contributor) -> contributor.contribute(sections));
 		UnaryOperator<Map<String, String>> mask = this.sanitizer.forOneReply();
-		Predicate<Map<String, String>> hasTags = SortedTags.including(tags);
+		Predicate<Map<String, String>> hasTags = MemberDetails.tagsIncluding(tags);
 		// The filter sees the masked values, so that it cannot be used to guess a secret.
 		// Unless it asks for the mask itself, only members with the tags need masking.
 		boolean asksForMask = tags.containsValue(SanitizableData.SANITIZED_VALUE);

@@ -15,7 +15,6 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
-import org.springframework.core.env.Environment;
 
 /**
  * Cleans the values of this library's property records and switches. It strips the
@@ -29,11 +28,6 @@ public final class PropertyBindHandler extends AbstractBindHandler {
 
 	public PropertyBindHandler(BindHandler parent) {
 		super(parent);
-	}
-
-	/** Binds a property record again, in the same way as at startup. */
-	public static <T> T bind(Environment environment, String prefix, Class<T> type) {
-		return Binder.get(environment, new PropertyBindHandler(BindHandler.DEFAULT)).bindOrCreate(prefix, type);
 	}
 
 	@Override

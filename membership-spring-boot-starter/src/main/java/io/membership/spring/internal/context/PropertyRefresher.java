@@ -13,6 +13,7 @@ import io.membership.ConfigException;
 import io.membership.cluster.Cluster;
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.spring.internal.spi.LocalNode;
+import io.membership.spring.internal.spi.PropertyValues;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,7 +73,7 @@ public final class PropertyRefresher {
 				logger.info("These changed properties take effect after a restart: {}", later);
 			}
 			if (this.node.memberlist().isRunning()) {
-				MembershipProperties bound = PropertyBindHandler.bind(this.environment, "membership",
+				MembershipProperties bound = PropertyValues.bind(this.environment, "membership",
 						MembershipProperties.class);
 				this.keyringRefresher.applyKeys(bound.encryption());
 				this.node.cluster().ifPresent((cluster) -> applyChangedTags(cluster, bound.tags()));

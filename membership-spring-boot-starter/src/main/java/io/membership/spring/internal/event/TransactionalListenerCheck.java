@@ -6,7 +6,6 @@ import java.util.List;
 import io.membership.spring.event.MemberEvent;
 import io.membership.spring.internal.spi.HandlerMethods;
 import io.membership.spring.internal.spi.InvalidHandlerMethodException;
-import io.membership.spring.internal.spi.ListenerMethods;
 import io.membership.spring.internal.spi.ModuleEvent;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -29,7 +28,7 @@ public record TransactionalListenerCheck(
 	public void afterSingletonsInstantiated() {
 		for (Method method : new HandlerMethods(this.beans, List.of(TransactionalEventListener.class))
 			.findAnnotatedMethods()) {
-			if (ListenerMethods.requiresTransaction(method) && ListenerMethods.eventTypes(method)
+			if (HandlerMethods.requiresTransaction(method) && HandlerMethods.eventTypes(method)
 				.map(ResolvableType::toClass)
 				.anyMatch(TransactionalListenerCheck::isLibraryEvent)) {
 				throw new InvalidHandlerMethodException(method, TransactionalEventListener.class,

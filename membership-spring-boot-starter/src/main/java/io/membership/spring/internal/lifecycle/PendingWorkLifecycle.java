@@ -30,8 +30,6 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
  */
 public final class PendingWorkLifecycle extends MembershipLifecycle {
 
-	public static final Duration MAX_TASK_WAIT = Duration.ofSeconds(2);
-
 	private final ConfigurableApplicationContext context;
 
 	private final RunningListeners listeners;

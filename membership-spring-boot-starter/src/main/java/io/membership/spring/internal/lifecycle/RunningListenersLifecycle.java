@@ -35,7 +35,7 @@ public final class RunningListenersLifecycle extends MembershipLifecycle {
 	@Override
 	protected CompletableFuture<?> stopAsync() {
 		this.running = false;
-		List<Thread> unfinished = this.listeners.await(PendingWorkLifecycle.MAX_TASK_WAIT);
+		List<Thread> unfinished = this.listeners.await(MAX_TASK_WAIT);
 		if (!unfinished.isEmpty()) {
 			Throwable stack = new Throwable("The current stack of " + unfinished.get(0).getName());
 			stack.setStackTrace(unfinished.get(0).getStackTrace());
@@ -43,7 +43,7 @@ public final class RunningListenersLifecycle extends MembershipLifecycle {
 					"The shutdown continues although listeners or handlers of cluster events are still running "
 							+ "({} in all), so they may be cut off. For work that can take more than {} seconds, see "
 							+ "'Tasks at shutdown' in the reference documentation",
-					unfinished.size(), PendingWorkLifecycle.MAX_TASK_WAIT.toSeconds(), stack);
+					unfinished.size(), MAX_TASK_WAIT.toSeconds(), stack);
 		}
 		return CompletableFuture.completedFuture(null);
 	}

@@ -23,6 +23,11 @@ public final class ClusterNameTag {
 		return (value != null) ? Tags.of(KEY, value) : Tags.empty();
 	}
 
+	/** Returns the tag of a member's meters. */
+	public static Tags of(ClusterRuntime runtime) {
+		return of(runtime.properties());
+	}
+
 	/** Returns the value of the tag, or {@code null} if the meters have no such tag. */
 	public static @Nullable String value(MembershipProperties properties) {
 		String name = properties.clusterName();

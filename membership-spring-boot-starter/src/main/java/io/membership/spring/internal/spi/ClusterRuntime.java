@@ -1,5 +1,6 @@
 package io.membership.spring.internal.spi;
 
+import java.time.Duration;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -14,7 +15,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
  * mocks while the member keeps running.
  *
  * @param node the local member
- * @param properties its properties
+ * @param properties its properties, which only the starter may read
  * @param handledQueries a thread-safe set of predicates, each of which matches the query
  * names that the {@code @OnQuery} methods of one application context handle
  * @param beforeStart prepares the member for each start
@@ -28,6 +29,16 @@ public record ClusterRuntime(LocalNode node, MembershipProperties properties, Se
 	 */
 	public InternalCluster cluster() {
 		return this.node.cluster().orElseThrow(() -> new IllegalStateException("membership.protocol=serf is required"));
+	}
+
+	/** Returns {@code membership.leave.timeout}. */
+	public Duration leaveTimeout() {
+		return this.properties.leave().timeout();
+	}
+
+	/** Returns whether {@code membership.wait-for-join} lets the startup wait at all. */
+	public boolean waitsForJoin() {
+		return !Duration.ZERO.equals(this.properties.waitForJoin());
 	}
 
 }

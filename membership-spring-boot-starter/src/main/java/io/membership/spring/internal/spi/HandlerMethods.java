@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.membership.spring.OnQuery;
 import io.membership.spring.internal.handler.HandlerTypes;
@@ -21,6 +22,7 @@ import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -168,6 +170,20 @@ public final class HandlerMethods {
 		return Arrays.stream(texts)
 			.map((text) -> Objects.requireNonNullElse(this.beanFactory.resolveEmbeddedValue(text), ""))
 			.collect(Collectors.toCollection(LinkedHashSet::new));
+	}
+
+	/** Returns whether an {@link EventListener} method runs only in a transaction. */
+	public static boolean requiresTransaction(Method method) {
+		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
+		return annotation != null && !annotation.defaultExecution();
+	}
+
+	/** As in Spring, the classes of the annotation take precedence over the parameter. */
+	public static Stream<ResolvableType> eventTypes(Method method) {
+		EventListener annotation = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
+		return (annotation != null && annotation.classes().length > 0)
+				? Stream.of(annotation.classes()).map(ResolvableType::forClass)
+				: Stream.of(method.getGenericParameterTypes()).map(ResolvableType::forType);
 	}
 
 }

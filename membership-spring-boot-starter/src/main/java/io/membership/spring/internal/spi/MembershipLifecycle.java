@@ -1,5 +1,6 @@
 package io.membership.spring.internal.spi;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import org.slf4j.Logger;
@@ -14,6 +15,9 @@ import org.springframework.context.SmartLifecycle;
  * member must neither leave the cluster nor appear as failed.
  */
 public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastructureBean {
+
+	/** How long a shutdown waits for listeners and tasks in progress. */
+	protected static final Duration MAX_TASK_WAIT = Duration.ofSeconds(2);
 
 	private static final Logger logger = LoggerFactory.getLogger(MembershipLifecycle.class);
 

@@ -1,6 +1,8 @@
 package io.membership.spring.internal.spi;
 
 import java.net.InetSocketAddress;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -8,6 +10,7 @@ import io.membership.ConfigException;
 import io.membership.internal.spi.SafeText;
 import io.membership.spring.internal.context.AddressProperty;
 import io.membership.spring.internal.context.PropertyBindHandler;
+import io.membership.spring.internal.context.Setting;
 
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -83,6 +86,21 @@ public final class PropertyValues {
 		catch (IllegalArgumentException ex) {
 			throw new ConfigException(setting, String.valueOf(ex.getMessage()) + ".", action);
 		}
+	}
+
+	/** Binds a property record again, in the same way as at startup. */
+	public static <T> T bind(Environment environment, String prefix, Class<T> type) {
+		return Binder.get(environment, new PropertyBindHandler(BindHandler.DEFAULT)).bindOrCreate(prefix, type);
+	}
+
+	/**
+	 * Returns the values that no other one overrides, by the name of their property
+	 * without {@code membership.}.
+	 */
+	public static Map<String, String> findEffective(Environment environment) {
+		Map<String, String> values = new LinkedHashMap<>();
+		Setting.findEffective(environment).forEach((setting) -> values.putIfAbsent(setting.name(), setting.value()));
+		return values;
 	}
 
 }

@@ -6,10 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
 import io.membership.ClusterMember;
-import io.membership.gossip.internal.advice.Advice;
-import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.internal.spi.ArrivalException;
 import io.membership.internal.spi.Cancellable;
+import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.RateLimit;
 import io.membership.internal.spi.SafeText;
@@ -118,7 +117,7 @@ final class CatchUp {
 	private Cancellable pagingTimeout = Cancellable.NONE;
 
 	CatchUp(ExtensionHost host, ChannelExchange exchange, StateCalls stateCalls, Map<String, ClusterMember> members) {
-		this.runtime = host.nodeContext().runtime();
+		this.runtime = host.runtime();
 		this.host = host;
 		this.exchange = exchange;
 		// Older members are more likely to have the state.
@@ -325,7 +324,7 @@ final class CatchUp {
 		if (result.isDone()) {
 			return;
 		}
-		Advice advice = explainMissingState("in time");
+		String explanation = explainMissingState("in time").getMessage();
 		this.call = null;
 		if (hasState()) {
 			this.search.suspend();
@@ -334,7 +333,7 @@ final class CatchUp {
 		else {
 			this.state = State.STALLED;
 		}
-		result.completeExceptionally(new TimeoutException(advice.toString()));
+		result.completeExceptionally(new TimeoutException(explanation));
 	}
 
 	private void onFetchTimeout() {
@@ -342,14 +341,14 @@ final class CatchUp {
 			this.state = State.STALLED;
 		}
 		if (this.state == State.FETCHING || this.state == State.STALLED) {
-			Advice advice = explainMissingState("within a minute");
-			logger.warn("{}", advice);
-			this.fetched.completeExceptionally(new ArrivalException(advice));
+			ArrivalException failure = explainMissingState("within a minute");
+			logger.warn("{}", failure.getMessage());
+			this.fetched.completeExceptionally(failure);
 		}
 	}
 
-	private Advice explainMissingState(String when) {
-		return new Advice(
+	private ArrivalException explainMissingState(String when) {
+		return new ArrivalException(
 				"The state of channel '" + this.exchange.channelName() + "' has not arrived " + when + " from "
 						+ SafeText.of(this.search.pendingMembers().toString()) + ".",
 				this.exchange.adviseOnSize() + " Otherwise, see the logs of both sides for a state that fails "

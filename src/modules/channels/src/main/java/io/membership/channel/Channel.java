@@ -12,7 +12,7 @@ import io.membership.ClusterMember;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.channel.internal.topic.Topics;
-import io.membership.gossip.internal.node.ExtensionHost;
+import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.ByteWriter;
 import io.membership.internal.spi.Futures;
 import io.membership.internal.spi.LoopCalls;
@@ -96,15 +96,15 @@ final class Channel implements Topic.Listener {
 
 	Channel(ExtensionHost context, ChannelMetrics metrics, Map<String, ClusterMember> members,
 			StateChannelConfig config, ReplicatedState state, Consumer<Channel> onClose) {
-		this.localName = context.nodeContext().name();
-		this.runtime = context.nodeContext().runtime();
+		this.localName = context.name();
+		this.runtime = context.runtime();
 		this.loopCalls = context.loopCalls();
-		this.maxWaitingBytes = Math.min(MAX_WAITING_BYTES, context.nodeContext().memory().limit() / 8);
+		this.maxWaitingBytes = Math.min(MAX_WAITING_BYTES, context.memory().limit() / 8);
 		this.metrics = metrics;
 		this.members = members;
 		this.config = config;
 		this.stateCalls = new StateCalls(this.runtime, this::runOnEventLoop, config, state, this.metrics,
-				new ChannelMemory(context.nodeContext().memory()), context.nodeContext().runningListeners());
+				new ChannelMemory(context.memory()), context.runningListeners());
 		this.exchange = new ChannelExchange(this.localName, this.runtime, this, this.stateCalls, context, members);
 		this.onClose = onClose;
 	}

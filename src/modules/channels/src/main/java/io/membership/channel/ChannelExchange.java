@@ -18,12 +18,11 @@ import io.membership.channel.ChannelMessage.Request;
 import io.membership.channel.ChannelMessage.Summary;
 import io.membership.channel.ChannelMessage.Unavailable;
 import io.membership.channel.ChannelMetrics.Counter;
-import io.membership.gossip.internal.node.ExtensionHost;
-import io.membership.gossip.internal.rules.Formulas;
+import io.membership.internal.spi.ExtensionHost;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.RateLimit;
-import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -310,7 +309,7 @@ final class ChannelExchange {
 		if (this.channel.isClosed()) {
 			return;
 		}
-		long interval = Formulas.pushPullIntervalNanos(this.channel.config().exchangeInterval().toNanos(),
+		long interval = this.host.scaleInterval(this.channel.config().exchangeInterval().toNanos(),
 				this.members.size() + 1);
 		// Wait 0.5 to 1.5 times the interval, so that members do not synchronize.
 		this.runtime.schedule(interval / 2 + this.runtime.random().nextLong(interval), this::runPeriodicExchange);
@@ -571,7 +570,7 @@ final class ChannelExchange {
 
 	/** Names the setting that limits the size of a state on this member. */
 	String adviseOnSize() {
-		long memory = this.host.nodeContext().memory().share(MemoryBudget.Use.STREAMS).limit();
+		long memory = this.host.memory().share(MemoryBudget.Use.STREAMS).limit();
 		int configured = this.channel.config().maxStateBytes();
 		return "If the state is larger than " + Math.min(memory, configured) + " bytes, "
 				+ ((memory < configured) ? "raise membership.limits.memory."
@@ -592,7 +591,7 @@ final class ChannelExchange {
 		Runnable ended = () -> this.largeTransfers.removeIf((name) -> large && name.equals(to.name()));
 		ChannelMetrics metrics = this.channel.metrics();
 		metrics.add(Counter.BYTES_SENT, encoded.length);
-		this.host.sendOnStream(to.address(), new Message.Extension(Message.Extension.Kind.CHANNEL, encoded), () -> {
+		this.host.sendOnStream(to.address(), new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, encoded), () -> {
 			ended.run();
 			this.retries = 0;
 		}, (failure) -> {

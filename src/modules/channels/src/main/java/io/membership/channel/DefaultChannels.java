@@ -16,7 +16,7 @@ import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.Topics;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.Membership;
-import io.membership.gossip.internal.node.ExtensionHost;
+import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.ChannelSupport;
 import io.membership.internal.spi.ExtensionHandler;
 import io.membership.internal.spi.InternalMemberlist;
@@ -157,7 +157,7 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 			// Set the tag before a channel is open, so that it is part of the join.
 			context.channelSupport().checkTagFits();
 			context.channelSupport().setTagRequired(true);
-			context.nodeContext().runtime().execute(context.channelSupport()::announceTagChange);
+			context.runtime().execute(context.channelSupport()::announceTagChange);
 		}
 		catch (IllegalStateException | ConfigException ex) {
 			// Start anyway. Topics can work without the tag, and opening a channel, which

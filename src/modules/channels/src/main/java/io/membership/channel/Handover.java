@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
-import io.membership.gossip.internal.node.ExtensionHost;
+import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.LruMap;
 import io.membership.internal.spi.NodeRuntime;
 
@@ -50,7 +50,7 @@ final class Handover {
 	private long confirmedCount;
 
 	Handover(ExtensionHost host, ChannelExchange exchange, StateCalls stateCalls, Map<String, ClusterMember> members) {
-		this.runtime = host.nodeContext().runtime();
+		this.runtime = host.runtime();
 		this.exchange = exchange;
 		// In a rolling update, the younger members are the ones that stay.
 		this.search = new PeerSearch(host, stateCalls,

@@ -13,17 +13,18 @@ import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.TopicNetwork;
 import io.membership.channel.internal.topic.Topics;
-import io.membership.gossip.internal.node.ExtensionHost;
 import io.membership.internal.spi.BacklogCounter;
+import io.membership.internal.spi.Capabilities;
 import io.membership.internal.spi.ChannelSupport;
 import io.membership.internal.spi.ExtensionHandler;
+import io.membership.internal.spi.ExtensionHost;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.GossipDrop;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.Transfer;
 import io.membership.internal.spi.WireException;
-import io.membership.internal.wire.Message;
-import io.membership.internal.wire.Tags;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,12 +55,11 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	private volatile boolean stopped;
 
 	OpenChannels(ExtensionHost context, TopicMetrics metrics) {
-		this.localName = context.nodeContext().name();
-		this.runtime = context.nodeContext().runtime();
+		this.localName = context.name();
+		this.runtime = context.runtime();
 		this.host = context;
 		this.channelSupport = context.channelSupport();
-		this.topics = new Topics(this.localName, context.nodeContext().runId(), this.runtime, this,
-				context.nodeContext().memory(), metrics);
+		this.topics = new Topics(this.localName, context.runId(), this.runtime, this, context.memory(), metrics);
 	}
 
 	Topics topics() {
@@ -78,7 +78,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		catch (ConfigException ex) {
 			throw new ConfigException("tags",
 					"they leave no room for the tag " + ChannelSupport.TAG + ", which jobs and channels need.",
-					"Shorten or remove a tag, as all tags share " + Tags.MAX_BYTES + " bytes.");
+					"Shorten or remove a tag, as all tags share " + InternalCluster.MAX_TAGS_BYTES + " bytes.");
 		}
 	}
 
@@ -143,8 +143,8 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	}
 
 	@Override
-	public void onNodeChanged(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
-		this.topics.updatePeer(state, address, status);
+	public void onNodeChanged(Capabilities node, InetSocketAddress address, MemberStatus status) {
+		this.topics.updatePeer(node, address, status);
 	}
 
 	@Override
@@ -174,7 +174,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		InetSocketAddress sender = this.topics.addressOf(request.sender());
 		if (sender != null) {
 			this.host.sendOnStream(sender,
-					new Message.Extension(Message.Extension.Kind.CHANNEL, ChannelMessage
+					new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, ChannelMessage
 						.encode(new ChannelMessage.Unavailable(request.channel(), this.localName, request.exchange()))),
 					() -> {
 					}, (failure) -> logger.debug("Could not decline a request for a channel's state", failure));
@@ -182,8 +182,8 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	}
 
 	@Override
-	public void receive(Message.Extension message) throws WireException {
-		if (message.kind() == Message.Extension.Kind.CHANNEL) {
+	public void receive(ExtensionMessage message) throws WireException {
+		if (message.kind() == ExtensionMessage.Kind.CHANNEL) {
 			receive(message.body());
 		}
 		else {
@@ -203,7 +203,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 			}
 		}
 		catch (WireException ex) {
-			this.host.nodeContext().metrics().increment(GossipDrop.CHANNEL_MESSAGE_INVALID);
+			this.host.recordDrop(GossipDrop.CHANNEL_MESSAGE_INVALID);
 			logger.debug("A channel message cannot be decoded: {}", ex.getMessage());
 		}
 	}
@@ -222,12 +222,12 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	@Override
 	public boolean isLocalMemberUnreachable() {
-		return this.host.nodeContext().addressStatus().isUnreachable();
+		return this.host.isUnreachable();
 	}
 
 	@Override
 	public BacklogCounter backlog() {
-		return this.host.nodeContext().topicBacklog();
+		return this.host.backlog();
 	}
 
 	@Override
@@ -236,13 +236,13 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	}
 
 	@Override
-	public void send(InetSocketAddress to, Message.Extension message) {
+	public void send(InetSocketAddress to, ExtensionMessage message) {
 		this.host.sendPacket(to, message);
 	}
 
 	@Override
-	public void sendOnLink(String member, InetSocketAddress to, Transfer transfer) {
-		this.host.links().send(member, to, transfer);
+	public void sendOnLink(String member, InetSocketAddress to, Transfer<ExtensionMessage> transfer) {
+		this.host.sendOnLink(member, to, transfer);
 	}
 
 	@Override

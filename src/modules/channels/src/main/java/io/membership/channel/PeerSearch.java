@@ -9,7 +9,7 @@ import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
-import io.membership.gossip.internal.node.ExtensionHost;
+import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.Cancellable;
 import io.membership.internal.spi.LruMap;
 import io.membership.internal.spi.MemberDetails;
@@ -86,7 +86,7 @@ final class PeerSearch {
 	/** The candidates are sorted, and the search begins in their first half. */
 	PeerSearch(ExtensionHost host, StateCalls stateCalls, Supplier<List<ClusterMember>> candidates,
 			ObjLongConsumer<ClusterMember> requestSender, Runnable onAllDeclined) {
-		this.runtime = host.nodeContext().runtime();
+		this.runtime = host.runtime();
 		this.host = host;
 		this.stateCalls = stateCalls;
 		this.candidates = candidates;

@@ -19,7 +19,7 @@ import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.RateLimit;
 import io.membership.internal.spi.RunningListeners;
 import io.membership.internal.spi.SafeText;
-import io.membership.internal.spi.Sha256;
+import io.membership.internal.spi.StableHash;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -207,7 +207,7 @@ final class StateCalls {
 	byte[] hashState(ReplicatedState replica, byte[] digest) {
 		byte[] compared = (digest.length > 0) ? digest : replica.snapshot();
 		this.snapshotBytes = (digest.length > 0) ? null : compared.length;
-		return Arrays.copyOf(Sha256.of(compared), ChannelMessage.HASH_BYTES);
+		return Arrays.copyOf(StableHash.sha256(compared), ChannelMessage.HASH_BYTES);
 	}
 
 	/** Returns the size of a state without a digest when it was last compared. */

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.stream.Stream;
 
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
-import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -31,11 +31,11 @@ class ChannelVectorTests {
 	@ParameterizedTest
 	@MethodSource("messages")
 	void aMessageMatchesItsVector(String name, ChannelMessage expected) throws WireException {
-		ChannelMessage decoded = ChannelMessage.decode(((Message.Extension) MessageCodec
+		ChannelMessage decoded = ChannelMessage.decode(((ExtensionMessage) MessageCodec
 			.decodeStream(ChannelVectors.bytes(name), 0, ChannelVectors.bytes(name).length)).body());
 		assertThat(decoded).usingRecursiveComparison().isEqualTo(expected);
 		assertThat(MessageCodec
-			.encodeStream(new Message.Extension(Message.Extension.Kind.CHANNEL, ChannelMessage.encode(decoded))))
+			.encodeStream(new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, ChannelMessage.encode(decoded))))
 			.isEqualTo(ChannelVectors.bytes(name));
 	}
 

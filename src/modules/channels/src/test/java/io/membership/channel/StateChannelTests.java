@@ -21,13 +21,13 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.GossipDrop;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.WireException;
-import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -523,7 +523,7 @@ class StateChannelTests {
 	}
 
 	private void forge(SimulatedMember to, byte[] body) {
-		byte[] frame = MessageCodec.encodeStream(new Message.Extension(Message.Extension.Kind.CHANNEL, body));
+		byte[] frame = MessageCodec.encodeStream(new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, body));
 		Transport intruder = Intruder.bind(this.world);
 		intruder.runtime()
 			.execute(() -> intruder.exchange(to.address(), frame, Duration.ofSeconds(1),

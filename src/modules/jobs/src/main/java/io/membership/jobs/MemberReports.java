@@ -17,14 +17,13 @@ import io.membership.ClusterMember;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.gossip.Membership;
-import io.membership.gossip.internal.DefaultMember;
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.Capabilities;
 import io.membership.internal.spi.InternalMembership;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.StableHash;
 import io.membership.internal.spi.WireException;
-import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -206,12 +205,11 @@ final class MemberReports implements ReplicatedState {
 	 * peer counts too, because it receives them when it returns.
 	 */
 	private boolean needsWholeReports(String peer) {
-		if (!(this.membership.memberlist().gossipMember(peer).orElse(null) instanceof DefaultMember member)) {
-			return false;
-		}
-		int capabilities = member.state().extensions();
-		return (capabilities & Message.Alive.CAPABILITY_JOB_UPDATES) == 0
-				&& ((capabilities & Message.Alive.CAPABILITY_CHANNELS) != 0 || this.reports.containsKey(peer));
+		return this.membership.memberlist()
+			.gossipMember(peer)
+			.map(Capabilities::of)
+			.filter((announced) -> !announced.jobUpdates() && (announced.channels() || this.reports.containsKey(peer)))
+			.isPresent();
 	}
 
 	/**

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.membership.ClusterMember;
-import io.membership.internal.SortedTags;
+import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.StableHash;
 
 /**
@@ -36,7 +36,7 @@ final class Rendezvous {
 	 * @param tags tags that an owner must have
 	 */
 	Rendezvous(List<ClusterMember> knownMembers, Map<String, String> tags) {
-		this(knownMembers, isEligible(SortedTags.including(tags)));
+		this(knownMembers, isEligible(MemberDetails.tagsIncluding(tags)));
 	}
 
 	private Rendezvous(List<ClusterMember> knownMembers, Predicate<ClusterMember> filter) {

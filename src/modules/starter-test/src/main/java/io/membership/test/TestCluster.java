@@ -19,6 +19,7 @@ import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.internal.spi.MemberDetails;
+import io.membership.simulation.internal.PartitionableTransportFactory;
 import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.MemberFailedEvent;
 import io.membership.spring.event.MemberLeftEvent;

@@ -2,6 +2,7 @@ package io.membership.test;
 
 import java.util.List;
 
+import io.membership.simulation.internal.PartitionableTransportFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.membership.spring.internal.context.Setting;
 import io.membership.spring.internal.spi.PropertyValues;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,9 +83,9 @@ final class TestDefaultsContextCustomizerFactory implements ContextCustomizerFac
 
 	private static Map<String, Object> createDefaults(ConfigurableEnvironment environment) {
 		Map<String, Object> defaults = new LinkedHashMap<>();
-		for (Setting setting : Setting.findEffective(environment)) {
-			String name = setting.name();
-			String value = setting.value();
+		for (Map.Entry<String, String> setting : PropertyValues.findEffective(environment).entrySet()) {
+			String name = setting.getKey();
+			String value = setting.getValue();
 			if (value.contains("${") && name.matches(DISABLED_FEATURES)) {
 				defaults.put("membership." + name, name.endsWith(".port") ? "0" : "");
 			}

@@ -10,6 +10,7 @@ import java.util.random.RandomGenerator;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.channel.ForgedMessages;
 import io.membership.channel.internal.topic.ForgedDirectMessages;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
@@ -59,7 +60,7 @@ final class ForgedTraffic {
 	Message exchange() {
 		if (this.random.nextInt(4) == 0) {
 			chooseNode();
-			return new Message.Extension(Message.Extension.Kind.CHANNEL,
+			return new ExtensionMessage(ExtensionMessage.Kind.CHANNEL,
 					ForgedMessages.exchange("words", this.name, number()));
 		}
 		List<Message.NodeState> nodes = new ArrayList<>();

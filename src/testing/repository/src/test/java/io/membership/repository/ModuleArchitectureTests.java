@@ -9,7 +9,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -60,17 +62,36 @@ class ModuleArchitectureTests {
 		classes = new ClassFileImporter().importPaths(folders);
 	}
 
-	/** Channels are exempt, because they are an extension of the protocol. */
+	/** The simulator is the core's second runtime, so it counts as part of the core. */
 	@Test
-	void noModuleUsesThePartsOfTheProtocolLayers() {
-		noClasses().that()
-			.resideOutsideOfPackages("io.membership.gossip..", "io.membership.cluster..", "io.membership.channel")
-			.should()
-			.dependOnClassesThat()
-			.resideInAnyPackage(
-					"io.membership.gossip.internal.[address|advice|context|delegate|diagnosis|node|probe|rules|send|state|sync|table]",
-					"io.membership.cluster.internal.[base|events|members|node|query]")
-			.check(classes);
+	void modulesUseOnlyTheApiAndTheSeamOfTheCoreAndTheStarter() {
+		List<JavaClass> modules = classes.stream()
+			.filter((type) -> !isIn(type, "membership-core|membership-spring-boot-starter|simulation"))
+			.toList();
+		assertThat(modules).isNotEmpty();
+		assertThat(modules.stream()
+			.flatMap((type) -> usedTypes(type).filter(ModuleArchitectureTests::isBehindTheSeam)
+				.map((used) -> type.getName() + " uses " + used.getName()))
+			.distinct()).isEmpty();
+	}
+
+	/** Includes the results of calls, so that a getter cannot leak a type. */
+	private static Stream<JavaClass> usedTypes(JavaClass type) {
+		return Stream
+			.concat(type.getDirectDependenciesFromSelf().stream().map(Dependency::getTargetClass),
+					type.getCodeUnitAccessesFromSelf().stream().map((call) -> call.getTarget().getRawReturnType()))
+			.map(JavaClass::getBaseComponentType);
+	}
+
+	private static boolean isBehindTheSeam(JavaClass type) {
+		return isIn(type, "membership-core|membership-spring-boot-starter") && type.getName().contains(".internal.")
+				&& !type.getName().contains(".internal.spi.");
+	}
+
+	private static boolean isIn(JavaClass type, String folders) {
+		return type.getSource()
+			.filter((source) -> source.getUri().toString().matches(".*/(" + folders + ")/target/classes/.*"))
+			.isPresent();
 	}
 
 	@Test

@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.CoordinatePayload;
 import io.membership.internal.wire.Message;
@@ -48,7 +49,7 @@ final class CrowdPackets {
 		CRC32 recipient = new CRC32();
 		recipient.update(Subject.NAME.getBytes(StandardCharsets.UTF_8));
 		byte[] checksum = ByteBuffer.allocate(Integer.BYTES).putInt((int) recipient.getValue()).array();
-		this.header = library ? List.of(new Message.Extension(Message.Extension.Kind.RECIPIENT, checksum)) : List.of();
+		this.header = library ? List.of(new ExtensionMessage(ExtensionMessage.Kind.RECIPIENT, checksum)) : List.of();
 	}
 
 	void gossip(List<Message> messages) {

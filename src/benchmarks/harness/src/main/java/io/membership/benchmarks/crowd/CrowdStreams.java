@@ -19,6 +19,7 @@ import java.util.function.IntFunction;
 import io.membership.gossip.Memberlist;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StreamCodec;
 
@@ -111,7 +112,7 @@ public final class CrowdStreams implements AutoCloseable {
 		if (request instanceof Message.Ping ping) {
 			return this.codec.encodeReply(new Message.Ack(ping.seqNo(), null));
 		}
-		if (request instanceof Message.Extension extension && extension.kind() == Message.Extension.Kind.WATCH) {
+		if (request instanceof ExtensionMessage extension && extension.kind() == ExtensionMessage.Kind.WATCH) {
 			this.watches.incrementAndGet();
 			return this.codec.encodeReply(watch(ByteBuffer.allocate(Long.BYTES).putLong(member.run()).array()));
 		}
@@ -151,7 +152,7 @@ public final class CrowdStreams implements AutoCloseable {
 	}
 
 	private static Message watch(byte[] body) {
-		return new Message.Extension(Message.Extension.Kind.WATCH, body);
+		return new ExtensionMessage(ExtensionMessage.Kind.WATCH, body);
 	}
 
 	private static byte[] readFrame(Socket socket, FrameScanner scanner) throws IOException {

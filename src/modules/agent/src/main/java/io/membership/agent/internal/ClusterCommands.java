@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionStage;
 
 import io.membership.gossip.JoinResult;
 import io.membership.internal.spi.msgpack.StructReader;
-import io.membership.internal.wire.WireBytes;
 
 /** Commands that change the membership or send events. */
 final class ClusterCommands {
@@ -20,8 +19,8 @@ final class ClusterCommands {
 	}
 
 	CompletionStage<RpcReply> publishEvent(StructReader body) throws IOException {
-		return RpcReply.fromOutcome(this.context.target()
-			.publish(body.text("Name"), WireBytes.orEmpty(body.bytes("Payload")), body.bool("Coalesce")));
+		return RpcReply.fromOutcome(
+				this.context.target().publish(body.text("Name"), body.bytesOrEmpty("Payload"), body.bool("Coalesce")));
 	}
 
 	CompletionStage<RpcReply> forceLeave(StructReader body) throws IOException {

@@ -5,7 +5,7 @@ import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
-import io.membership.internal.spi.Sha256;
+import io.membership.internal.spi.StableHash;
 import io.membership.internal.spi.msgpack.StructReader;
 
 /**
@@ -84,7 +84,7 @@ final class RpcAuthenticator {
 	}
 
 	private static byte[] digest(String key) {
-		return Sha256.of(key.getBytes(StandardCharsets.UTF_8));
+		return StableHash.sha256(key.getBytes(StandardCharsets.UTF_8));
 	}
 
 }

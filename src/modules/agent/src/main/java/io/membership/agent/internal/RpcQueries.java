@@ -10,9 +10,8 @@ import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryAnswer;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
-import io.membership.cluster.internal.config.DefaultQueryRequest;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.msgpack.StructReader;
-import io.membership.internal.wire.WireBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RpcQueries {
 
-	private static final String PING_QUERY_NAME = DefaultQueryRequest.INTERNAL_PREFIX + "ping";
+	private static final String PING_QUERY_NAME = InternalCluster.INTERNAL_QUERY_PREFIX + "ping";
 
 	private static final int MAX_RELAY_FACTOR = 255;
 
@@ -41,9 +40,9 @@ final class RpcQueries {
 
 	CompletionStage<RpcReply> startQuery(long seq, StructReader body) throws IOException {
 		QueryRequest request = parseRequest(body);
-		if (request.name().startsWith(DefaultQueryRequest.INTERNAL_PREFIX)
+		if (request.name().startsWith(InternalCluster.INTERNAL_QUERY_PREFIX)
 				&& !(request.name().equals(PING_QUERY_NAME) && request.payload().length == 0)) {
-			return RpcReply.error("Queries cannot contain the '" + DefaultQueryRequest.INTERNAL_PREFIX + "' prefix")
+			return RpcReply.error("Queries cannot contain the '" + InternalCluster.INTERNAL_QUERY_PREFIX + "' prefix")
 				.toCompletedStage();
 		}
 		RpcServerConfig.Limits limits = this.context.config().limits();
@@ -60,7 +59,7 @@ final class RpcQueries {
 	private static QueryRequest parseRequest(StructReader body) throws IOException {
 		long nanos = body.integer("Timeout", Long.MIN_VALUE, Long.MAX_VALUE);
 		Duration timeout = (nanos > 0) ? Duration.ofNanos(nanos) : null;
-		return QueryRequest.of(body.text("Name"), WireBytes.orEmpty(body.bytes("Payload")))
+		return QueryRequest.of(body.text("Name"), body.bytesOrEmpty("Payload"))
 			.toNodes(body.texts("FilterNodes"))
 			.toTags(body.textMap("FilterTags"))
 			.withAck(body.bool("RequestAck"))

@@ -10,7 +10,6 @@ import io.membership.Subscription;
 import io.membership.cluster.ReceivedQuery;
 import io.membership.cluster.SerfEvent;
 import io.membership.internal.spi.msgpack.StructReader;
-import io.membership.internal.wire.WireBytes;
 
 /** The event streams of one connection, and its answers to the queries shown in them. */
 final class RpcStreams {
@@ -62,7 +61,7 @@ final class RpcStreams {
 		if (query == null) {
 			return RpcReply.error(NO_PENDING_QUERY_MESSAGE).toCompletedStage();
 		}
-		return query.respond(WireBytes.orEmpty(body.bytes("Payload")))
+		return query.respond(body.bytesOrEmpty("Payload"))
 			.handle((done, failure) -> (failure != null) ? RpcReply.error(describeRespondFailure(failure))
 					: RpcReply.ok());
 	}

@@ -16,7 +16,6 @@ import io.membership.bus.internal.cache.MissedEvictionDetector;
 import io.membership.bus.internal.properties.RemoteEventsProperties;
 import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.spring.internal.spi.ApplicationScope;
 import io.membership.spring.internal.spi.ClusterNameTag;
 import io.membership.spring.internal.spi.ClusterRuntime;
@@ -118,8 +117,8 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	static class CacheMetersConfiguration {
 
 		@Bean
-		CacheMeters membershipCacheMeters(DefaultClusterCaches caches, MembershipProperties properties) {
-			return new CacheMeters(caches, ClusterNameTag.of(properties));
+		CacheMeters membershipCacheMeters(DefaultClusterCaches caches, ClusterRuntime member) {
+			return new CacheMeters(caches, ClusterNameTag.of(member));
 		}
 
 	}

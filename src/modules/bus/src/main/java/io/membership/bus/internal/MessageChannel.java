@@ -46,7 +46,7 @@ public final class MessageChannel {
 				2L * Topic.MAX_MESSAGE_BYTES);
 		this.mailbox = new Mailbox<>("of remote events", (delivery) -> this.lossTracker.deliver(delivery, receiver),
 				this.runtime.blockingExecutor(), new Mailbox.Limits(MAX_PENDING_MESSAGES, bytes), this.lossTracker,
-				InternalCluster.of(cluster).metrics().listeners(), InternalCluster.of(cluster).runningListeners(),
+				InternalCluster.of(cluster).listenerMetrics(), InternalCluster.of(cluster).runningListeners(),
 				this.runtime::nanoTime);
 		this.mailbox.pause();
 		this.outbox = new Outbox(cluster);

@@ -288,7 +288,7 @@ final class Outbox {
 			return !memberlist.config().seeds().isEmpty();
 		}
 		return !memberlist.arrivalState().isEstablished()
-				|| (this.cluster.metrics().members(MemberStatus.FAILED) > 0 && this.cluster.allMembers()
+				|| (this.cluster.count(MemberStatus.FAILED) > 0 && this.cluster.allMembers()
 					.stream()
 					.noneMatch((member) -> member.isPresent() && !member.name().equals(this.cluster.name())));
 	}

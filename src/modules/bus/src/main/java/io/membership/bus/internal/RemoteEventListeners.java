@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
 import io.membership.spring.internal.spi.HandlerMethods;
-import io.membership.spring.internal.spi.ListenerMethods;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;
@@ -39,8 +38,8 @@ public record RemoteEventListeners(ConfigurableListableBeanFactory beans, List<M
 	 */
 	Stream<Class<?>> payloadTypes() {
 		Stream<ResolvableType> ofMethods = this.methods.stream()
-			.filter((method) -> !ListenerMethods.requiresTransaction(method))
-			.flatMap(ListenerMethods::eventTypes);
+			.filter((method) -> !HandlerMethods.requiresTransaction(method))
+			.flatMap(HandlerMethods::eventTypes);
 		Stream<ResolvableType> ofBeans = Stream
 			.of(this.beans.getBeanNamesForType(ApplicationListener.class, true, false))
 			.filter(this.beans::containsBeanDefinition)

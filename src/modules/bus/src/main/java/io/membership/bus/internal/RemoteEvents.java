@@ -367,7 +367,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			}
 			catch (WireException | RuntimeException | LinkageError ex) {
 				onMessagesLost(member, 1);
-				this.internalCluster.metrics().listeners().recordFailure();
+				this.internalCluster.listenerMetrics().recordFailure();
 				if (this.decodeWarningRateLimit.tryAcquire(this.internalCluster.runtime().nanoTime())) {
 					logger.warn("Cannot decode a remote event from '{}' ({} similar warnings suppressed)",
 							SafeText.of(member), this.decodeWarningRateLimit.takeSuppressed(), ex);
@@ -386,7 +386,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 				}
 				// Events keep arriving after the leave, when calls to the cluster fail.
 				// An error would then alert about correct code on every deployment.
-				this.internalCluster.metrics().listeners().recordFailure();
+				this.internalCluster.listenerMetrics().recordFailure();
 				logger.warn("A listener of a remote event has failed while this member is leaving",
 						SafeText.printable(ex));
 			}

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.internal.cache.DefaultClusterCaches;
+import io.membership.spring.internal.spi.HandlerMethods;
 import io.membership.spring.internal.spi.InvalidHandlerMethodException;
-import io.membership.spring.internal.spi.ListenerMethods;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +55,7 @@ public record RemoteEventsCheck(ApplicationContext context,
 		List<Class<?>> accepted = Stream.concat(types.stream(), listeners.namedTypes().stream()).toList();
 		listeners.methods()
 			.stream()
-			.filter(ListenerMethods::requiresTransaction)
+			.filter(HandlerMethods::requiresTransaction)
 			.forEach((method) -> checkTransactionalListener(method, accepted));
 	}
 

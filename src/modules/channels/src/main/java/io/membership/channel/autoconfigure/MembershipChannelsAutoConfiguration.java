@@ -1,7 +1,5 @@
 package io.membership.channel.autoconfigure;
 
-import java.time.Duration;
-
 import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedMaps;
 import io.membership.channel.internal.InternalChannels;
@@ -68,11 +66,11 @@ public final class MembershipChannelsAutoConfiguration {
 	StateWait membershipChannelStateWait(ClusterRuntime runtime, ObjectProvider<MemberLeave> leaves,
 			MapEventPublisher publisher) {
 		InternalChannels channels = InternalChannels.of(Channels.of(runtime.node().membership()));
-		channels.setLeaveTimeout(runtime.properties().leave().timeout());
+		channels.setLeaveTimeout(runtime.leaveTimeout());
 		// With memberlist's protocol, a member normally leaves as soon as the shutdown
 		// begins. Postpone that, or the changes of the remaining work would be lost.
 		leaves.ifAvailable((leave) -> leave.postponeIf(channels::hasChannelOffEventLoop));
-		return new StateWait(channels, publisher.maps(), !Duration.ZERO.equals(runtime.properties().waitForJoin())
+		return new StateWait(channels, publisher.maps(), runtime.waitsForJoin()
 				|| isAlone(InternalMemberlist.of(runtime.node().membership().memberlist()).config()));
 	}
 
@@ -104,13 +102,13 @@ public final class MembershipChannelsAutoConfiguration {
 		@Bean
 		TopicMeters membershipTopicMeters(ClusterRuntime runtime) {
 			return new TopicMeters(InternalChannels.of(Channels.of(runtime.node().membership())).metrics(),
-					ClusterNameTag.of(runtime.properties()));
+					ClusterNameTag.of(runtime));
 		}
 
 		@Bean
 		StateMeters membershipStateMeters(ClusterRuntime runtime, MapEventPublisher publisher) {
 			return new StateMeters(InternalChannels.of(Channels.of(runtime.node().membership())), publisher.maps(),
-					ClusterNameTag.of(runtime.properties()));
+					ClusterNameTag.of(runtime));
 		}
 
 	}

@@ -6,7 +6,6 @@ import io.membership.console.internal.history.CoordinationRecorder;
 import io.membership.console.internal.history.HistoryLifecycle;
 import io.membership.jobs.event.CoordinationApplicationEvent;
 import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfiguration;
-import io.membership.spring.internal.actuate.ClusterEndpointWebExtension;
 import io.membership.spring.internal.spi.ClusterRuntime;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -27,7 +26,8 @@ import org.springframework.context.annotation.Configuration;
 @AutoConfiguration(
 		after = { MembershipEndpointAutoConfiguration.class, MembershipConsoleEndpointAutoConfiguration.class })
 @ConditionalOnClass({ WebEndpoint.class, ConditionalOnAvailableEndpoint.class })
-@ConditionalOnBean({ Cluster.class, ClusterEndpointWebExtension.class, ClusterConsoleEndpoint.class })
+@ConditionalOnBean(value = { Cluster.class, ClusterConsoleEndpoint.class },
+		name = "membershipClusterEndpointWebExtension")
 public final class MembershipHistoryAutoConfiguration {
 
 	@Bean

@@ -101,7 +101,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 		CatalogView view = new CatalogView(runtime, this.config.preservation(), self, stalled);
 		CatalogReplica replica = new CatalogReplica(self, runtime, this.config.limits(),
 				this.cluster.memory().share(MemoryBudget.Use.SERVICES), this.metrics::increment,
-				this.cluster.memberlist().metrics()::increment, view);
+				this.cluster.memberlist()::recordDrop, view);
 		LocalServiceState local = new LocalServiceState(runtime, this.config.limits());
 		Maintenances maintenances = local.maintenances();
 		Map<String, Maintenances.Active> resumed = (before != null) ? before.maintenances().snapshot() : Map.of();
@@ -121,7 +121,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 				(this.checkProbe != null) ? this.checkProbe
 						: new SocketCheckProbe(runtime.blockingExecutor(),
 								(delay, task) -> runtime.schedule(delay.toNanos(), task)),
-				this.cluster.memberlist().metrics()::totalStallNanos);
+				() -> this.cluster.memberlist().stalls().totalNanos());
 		// Queue this before opening the channel, so that the replica has its epoch when
 		// the channel first calls it.
 		runtime.execute(() -> {
@@ -134,7 +134,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 				.withEventLoop(), replica);
 		this.metrics.bindGauges(runtime::nanoTime, local::outOfSyncCount, view::count, replica::omittedInstanceCount,
 				channel.metrics());
-		Runnable opened = () -> this.catalog.onMemberStarted(view, runtime, stalled, this.cluster.metrics().listeners(),
+		Runnable opened = () -> this.catalog.onMemberStarted(view, runtime, stalled, this.cluster.listenerMetrics(),
 				this.cluster.runningListeners());
 		if (before == null) {
 			opened.run();

@@ -1,8 +1,8 @@
 package io.membership.discovery.autoconfigure;
 
 import io.membership.discovery.internal.actuate.ServiceMeters;
-import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.spring.internal.spi.ClusterNameTag;
+import io.membership.spring.internal.spi.ClusterRuntime;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -25,8 +25,8 @@ public final class MembershipServicesMetricsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	ServiceMeters membershipServiceMeters(CatalogRuntime runtime, MembershipProperties properties) {
-		return new ServiceMeters(runtime.discovery().metrics(), ClusterNameTag.of(properties));
+	ServiceMeters membershipServiceMeters(CatalogRuntime runtime, ClusterRuntime member) {
+		return new ServiceMeters(runtime.discovery().metrics(), ClusterNameTag.of(member));
 	}
 
 }

@@ -6,7 +6,6 @@ import java.util.Set;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.internal.ServiceDiscovery;
-import io.membership.spring.internal.properties.MembershipProperties.Protocol;
 import io.membership.spring.internal.spi.PropertyValues;
 import org.jspecify.annotations.Nullable;
 
@@ -58,10 +57,8 @@ final class MissingCatalogFailureAnalyzer extends AbstractFailureAnalyzer<NoSuch
 				return property;
 			}
 		}
-		Protocol protocol = Binder.get(this.environment)
-			.bind("membership.protocol", Protocol.class)
-			.orElse(Protocol.SERF);
-		return (protocol != Protocol.SERF) ? "membership.protocol" : null;
+		String protocol = Binder.get(this.environment).bind("membership.protocol", String.class).orElse("serf");
+		return "memberlist".equalsIgnoreCase(protocol.strip()) ? "membership.protocol" : null;
 	}
 
 }

@@ -8,7 +8,7 @@ import io.membership.cluster.ClusterConfig;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
 import io.membership.discovery.internal.registration.RegistrationSettings;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.spring.internal.context.PropertyBindHandler;
+import io.membership.spring.internal.spi.PropertyValues;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -133,7 +133,7 @@ class RegistrationSettingsMapperTests {
 
 	private RegistrationSettings map() {
 		ConfigurationPropertySources.attach(this.environment);
-		MembershipServicesProperties properties = PropertyBindHandler.bind(this.environment, "membership.services",
+		MembershipServicesProperties properties = PropertyValues.bind(this.environment, "membership.services",
 				MembershipServicesProperties.class);
 		return RegistrationSettingsMapper.map(properties.registration(), this.environment, this.cluster);
 	}

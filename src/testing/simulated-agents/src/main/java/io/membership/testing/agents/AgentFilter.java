@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 import io.membership.internal.spi.ChannelSupport;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.SerfCodec;
@@ -50,7 +51,7 @@ enum AgentFilter {
 			byte[] payload = stripOwnResponse(user.payload(), agent);
 			return (payload != null) ? new Message.User(payload) : null;
 		}
-		return (message instanceof Message.Extension) ? null : message;
+		return (message instanceof ExtensionMessage) ? null : message;
 	}
 
 	/** An agent relays the events, queries, and responses of others byte for byte. */

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 import io.membership.internal.spi.ChannelSupport;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.SerfCodec;
@@ -151,11 +152,11 @@ class AgentFilterTests {
 
 	@Test
 	void anExtensionMessageIsDropped() throws Exception {
-		Message extension = new Message.Extension(Message.Extension.Kind.SEGMENT, PAYLOAD);
+		Message extension = new ExtensionMessage(ExtensionMessage.Kind.SEGMENT, PAYLOAD);
 		send(extension);
 		introduce("other");
 		eventually(() -> assertThat(this.agent.errors()).singleElement().asString().contains("not supported"));
-		assertThat(this.received).noneMatch(Message.Extension.class::isInstance);
+		assertThat(this.received).noneMatch(ExtensionMessage.class::isInstance);
 		assertThat(AgentFilter.INBOUND.apply(extension, AGENT)).isNull();
 	}
 

@@ -16,7 +16,6 @@ import io.membership.MemberChange;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.LifecycleState;
-import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.NodeRuntime;
@@ -253,9 +252,7 @@ public final class MissedEvictionDetector extends MembershipLifecycle {
 		}
 
 		private long refutationCount() {
-			return InternalMemberlist.of(this.cluster.memberlist())
-				.metrics()
-				.count(MemberlistMetrics.Counter.REFUTATIONS);
+			return InternalMemberlist.of(this.cluster.memberlist()).refutations();
 		}
 
 	}

@@ -10,7 +10,7 @@ import java.util.function.IntSupplier;
 
 import io.membership.channel.ReplicatedMap;
 import io.membership.channel.StateChannel;
-import io.membership.internal.spi.Sha256;
+import io.membership.internal.spi.StableHash;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -125,7 +125,7 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 				+ MapEntry.MAX_BYTES + " bytes for an entry of map '" + this.name + "'. Split the value");
 		// Loaders that disagree choose the same winner, and those that agree send
 		// nothing.
-		int tieBreak = loaded ? ByteBuffer.wrap(Sha256.of(encoded)).getInt() : this.writer.getAsInt();
+		int tieBreak = loaded ? ByteBuffer.wrap(StableHash.sha256(encoded)).getInt() : this.writer.getAsInt();
 		return new MapEntry(key, 0, tieBreak, deadline, (int) size, encoded, null)
 			.withValue(this.codec.decode(encoded));
 	}

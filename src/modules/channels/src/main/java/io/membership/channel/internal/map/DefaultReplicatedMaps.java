@@ -27,7 +27,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.SafeText;
-import io.membership.internal.spi.Sha256;
+import io.membership.internal.spi.StableHash;
 import io.membership.spring.internal.spi.PayloadConverter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -97,7 +97,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		this.member = InternalMemberlist.of(membership.memberlist());
 		this.channels = InternalChannels.of(Channels.of(membership));
 		this.payloads = payloads;
-		this.scopeHash = HexFormat.of().formatHex(Sha256.of(MapEntry.utf8(scope)), 0, SCOPE_HASH_BYTES);
+		this.scopeHash = HexFormat.of().formatHex(StableHash.sha256(MapEntry.utf8(scope)), 0, SCOPE_HASH_BYTES);
 		this.listener = listener;
 		Duration longest = Duration.ofMillis(MapEntry.MAX_DURATION_MILLIS);
 		this.retentionMillis = ((tombstoneTimeout.compareTo(longest) < 0) ? tombstoneTimeout : longest).toMillis();

@@ -3,8 +3,8 @@ package io.membership.channel.internal.topic;
 import java.io.IOException;
 
 import io.membership.channel.internal.topic.TopicPacket.Data;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.Transfer;
-import io.membership.internal.wire.Message;
 
 /**
  * Forwards packets between two members that cannot reach each other. It drops what
@@ -20,7 +20,7 @@ final class Forwarder {
 		this.peers = peers;
 	}
 
-	void forward(TopicPacket packet, Message.Extension encoded) {
+	void forward(TopicPacket packet, ExtensionMessage encoded) {
 		Peer next = this.peers.nextHop(packet.route());
 		if (next == null) {
 			return;
@@ -36,16 +36,16 @@ final class Forwarder {
 		}
 	}
 
-	private final class Forwarded implements Transfer {
+	private final class Forwarded implements Transfer<ExtensionMessage> {
 
-		private final Message.Extension message;
+		private final ExtensionMessage message;
 
-		Forwarded(Message.Extension message) {
+		Forwarded(ExtensionMessage message) {
 			this.message = message;
 		}
 
 		@Override
-		public Message message() {
+		public ExtensionMessage message() {
 			return this.message;
 		}
 

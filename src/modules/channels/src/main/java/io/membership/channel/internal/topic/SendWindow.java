@@ -11,9 +11,9 @@ import io.membership.channel.internal.topic.TopicPacket.Position;
 import io.membership.channel.internal.topic.TopicPacket.Range;
 import io.membership.channel.internal.topic.TopicPacket.Segment;
 import io.membership.channel.internal.topic.TopicPacket.Status;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.SafeText;
 import io.membership.internal.spi.Transfer;
-import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -381,7 +381,7 @@ final class SendWindow {
 	 * A segment for a link. It is encoded only when its turn comes, so that the receivers
 	 * share the copy in the buffer while they wait.
 	 */
-	private final class SegmentTransfer implements Transfer {
+	private final class SegmentTransfer implements Transfer<ExtensionMessage> {
 
 		/** If the route has changed since, the transfer is presumed stuck. */
 		final long forwarderWhenQueued = SendWindow.this.peer.currentForwarder(SendWindow.this.peers.now());
@@ -396,7 +396,7 @@ final class SendWindow {
 		}
 
 		@Override
-		public @Nullable Message message() {
+		public @Nullable ExtensionMessage message() {
 			if (SendWindow.this.transfers.get(this.number) == this && isAvailable(this.number)) {
 				return packet(segment(this.number), true, this.via).encode();
 			}

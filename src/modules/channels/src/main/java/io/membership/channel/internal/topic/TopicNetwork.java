@@ -3,8 +3,8 @@ package io.membership.channel.internal.topic;
 import java.net.InetSocketAddress;
 
 import io.membership.internal.spi.BacklogCounter;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.Transfer;
-import io.membership.internal.wire.Message;
 
 /**
  * The view of the gossip layer that topics need. Confined to the event loop.
@@ -15,10 +15,10 @@ public interface TopicNetwork {
 	int maxMessageBytes();
 
 	/** Sends one packet. */
-	void send(InetSocketAddress to, Message.Extension message);
+	void send(InetSocketAddress to, ExtensionMessage message);
 
 	/** Queues a message for the link to a member that announces links. */
-	void sendOnLink(String member, InetSocketAddress to, Transfer transfer);
+	void sendOnLink(String member, InetSocketAddress to, Transfer<ExtensionMessage> transfer);
 
 	/**
 	 * Sends the alive message of the local member to a peer that may not know its run.

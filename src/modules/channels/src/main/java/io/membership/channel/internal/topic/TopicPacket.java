@@ -2,9 +2,9 @@ package io.membership.channel.internal.topic;
 
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
-import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,15 +35,15 @@ sealed interface TopicPacket {
 
 	StreamId stream();
 
-	Message.Extension encode();
+	ExtensionMessage encode();
 
-	static TopicPacket decode(Message.Extension message) throws WireException {
+	static TopicPacket decode(ExtensionMessage message) throws WireException {
 		byte[] body = message.body();
 		ByteReader in = new ByteReader(body, 0);
 		Route route = new Route(in.varint(), in.varint(), in.varint());
 		StreamId stream = new StreamId(in.varint(), in.text(MAX_TOPIC_NAME_BYTES), in.varint());
 		boolean reply = (in.u8() & 1) != 0;
-		if (message.kind() == Message.Extension.Kind.STATUS) {
+		if (message.kind() == ExtensionMessage.Kind.STATUS) {
 			return new Status(route, stream, reply, readBoundedNumber(in), readBoundedNumber(in), in.varint(),
 					readBoundedNumber(in));
 		}
@@ -146,7 +146,7 @@ sealed interface TopicPacket {
 			@Nullable Segment segment) implements TopicPacket {
 
 		@Override
-		public Message.Extension encode() {
+		public ExtensionMessage encode() {
 			ByteWriter out = writeHeader(this.route, this.stream, this.ackRequested).varint(this.timestampMicros)
 				.varint(this.range.startMessage())
 				.varint(this.range.firstAvailable().segment())
@@ -155,10 +155,10 @@ sealed interface TopicPacket {
 				.varint(this.range.end().segment())
 				.varint(this.range.end().messagesBefore());
 			if (this.segment == null) {
-				return new Message.Extension(Message.Extension.Kind.SEGMENT, out.toByteArray());
+				return new ExtensionMessage(ExtensionMessage.Kind.SEGMENT, out.toByteArray());
 			}
 			out.varint(this.segment.number()).varint(this.segment.ageMillis());
-			return new Message.Extension(Message.Extension.Kind.SEGMENT, out.toByteArray(),
+			return new ExtensionMessage(ExtensionMessage.Kind.SEGMENT, out.toByteArray(),
 					this.segment.payload().toByteArray());
 		}
 
@@ -182,8 +182,8 @@ sealed interface TopicPacket {
 			long selectiveAckBits, long deliveredMessages) implements TopicPacket {
 
 		@Override
-		public Message.Extension encode() {
-			return new Message.Extension(Message.Extension.Kind.STATUS,
+		public ExtensionMessage encode() {
+			return new ExtensionMessage(ExtensionMessage.Kind.STATUS,
 					writeHeader(this.route, this.stream, this.heartbeatRequested).varint(this.echoedTimestamp)
 						.varint(this.nextSegment)
 						.varint(this.selectiveAckBits)

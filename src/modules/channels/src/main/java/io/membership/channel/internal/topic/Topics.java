@@ -14,10 +14,11 @@ import io.membership.channel.internal.topic.TopicPacket.Route;
 import io.membership.channel.internal.topic.TopicPacket.Status;
 import io.membership.channel.internal.topic.TopicPacket.StreamId;
 import io.membership.internal.spi.BacklogCounter;
+import io.membership.internal.spi.Capabilities;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.WireException;
-import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,31 +104,31 @@ public final class Topics {
 
 	/**
 	 * Applies a change of another member.
-	 * @param state its state. If it has no run ID, either a Go member has stripped it or
-	 * a Serf agent has taken over the name. Until the run ID is known again, the member
-	 * is treated as failed, so that messages are retained for it
+	 * @param node its state. If it has no run ID, either a Go member has stripped it or a
+	 * Serf agent has taken over the name. Until the run ID is known again, the member is
+	 * treated as failed, so that messages are retained for it
 	 */
-	public void updatePeer(Message.NodeState state, InetSocketAddress address, MemberStatus status) {
-		Peer known = this.peers.latestRunOf(state.name());
-		if (!state.hasRunId() || (state.extensions() & Message.Alive.CAPABILITY_CHANNELS) == 0) {
+	public void updatePeer(Capabilities node, InetSocketAddress address, MemberStatus status) {
+		Peer known = this.peers.latestRunOf(node.name());
+		if (node.runId() == 0 || !node.channels()) {
 			if (known != null && known.status.isPresent()) {
 				changePeerStatus(known, MemberStatus.FAILED);
 			}
 			return;
 		}
-		if (known != null && state.run() > known.runId) {
+		if (known != null && node.runId() > known.runId) {
 			changePeerStatus(known, MemberStatus.LEFT);
 		}
-		else if (known != null && state.run() < known.runId && known.status.isPresent()) {
+		else if (known != null && node.runId() < known.runId && known.status.isPresent()) {
 			// Either the member has restarted with its clock set back, or this is a late
 			// message that the known run will refute. Retain its messages in case it is.
 			changePeerStatus(known, MemberStatus.FAILED);
 		}
-		if (status.isPresent() || (known != null && known.runId == state.run())) {
-			Peer peer = this.peers.add(state.name(), state.run(), address);
+		if (status.isPresent() || (known != null && known.runId == node.runId())) {
+			Peer peer = this.peers.add(node.name(), node.runId(), address);
 			peer.address = address;
-			peer.hasLinks |= (state.extensions() & Message.Alive.CAPABILITY_LINKS) != 0;
-			peer.startedBeforeLocalMember = state.run() < this.localRunId;
+			peer.hasLinks |= node.links();
+			peer.startedBeforeLocalMember = node.runId() < this.localRunId;
 			changePeerStatus(peer, status);
 		}
 	}
@@ -167,7 +168,7 @@ public final class Topics {
 	 * until the member tables agree.
 	 * @throws WireException if it is malformed
 	 */
-	public void receive(Message.Extension packet) throws WireException {
+	public void receive(ExtensionMessage packet) throws WireException {
 		TopicPacket message = TopicPacket.decode(packet);
 		Route route = message.route();
 		Peer from = this.peers.get(route.from());

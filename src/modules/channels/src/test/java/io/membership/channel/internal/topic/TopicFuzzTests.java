@@ -21,6 +21,8 @@ import io.membership.channel.internal.topic.TopicPacket.StreamId;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.spi.BacklogCounter;
 import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.Capabilities;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.SafeText;
@@ -72,11 +74,11 @@ class TopicFuzzTests {
 		world.sendReal(5000);
 		for (int i = draw.between(1, 40); i > 0; i--) {
 			world.sendReal(draw.oneOf(List.of(2, 1000, 5000)));
-			Message.Extension real = draw.oneOf(world.packets);
+			ExtensionMessage real = draw.oneOf(world.packets);
 			byte[] body = Arrays.copyOf(real.body(), real.body().length - (draw.bool() ? 0 : draw.between(0, 20)));
 			body[draw.between(0, Math.min(70, body.length - 1))] ^= (byte) draw.between(0, 255);
 			world.inject(draw,
-					draw.bool() ? new Message.Extension(real.kind(), body) : forge(draw, world, world.realStream()));
+					draw.bool() ? new ExtensionMessage(real.kind(), body) : forge(draw, world, world.realStream()));
 			if (draw.between(0, 9) == 9) {
 				draw.oneOf(world.nodes).sees(draw.oneOf(world.nodes), draw.oneOf(List.of(MemberStatus.values())));
 			}
@@ -115,7 +117,7 @@ class TopicFuzzTests {
 		world.settle();
 	}
 
-	private static Message.Extension forge(Draw draw, World world, StreamId stream) {
+	private static ExtensionMessage forge(Draw draw, World world, StreamId stream) {
 		Route route = new Route(world.anyId(draw), world.anyId(draw), draw.bool() ? world.anyId(draw) : 0);
 		if (draw.between(0, 3) == 3) {
 			return new Status(route, stream, draw.bool(), number(draw), number(draw), draw.u64(), number(draw))
@@ -154,7 +156,7 @@ class TopicFuzzTests {
 
 		private final List<Node> nodes;
 
-		private final List<Message.Extension> packets = new ArrayList<>();
+		private final List<ExtensionMessage> packets = new ArrayList<>();
 
 		private int sent;
 
@@ -201,7 +203,7 @@ class TopicFuzzTests {
 			this.simulation.runFor(Duration.ZERO);
 		}
 
-		void inject(Draw draw, Message.Extension packet) {
+		void inject(Draw draw, ExtensionMessage packet) {
 			this.runtime.execute(() -> this.nodes.forEach((node) -> node.receive(packet)));
 			this.simulation.runFor(Duration.ofMillis(draw.oneOf(List.of(0, 0, 1, 10, 1500))));
 			assertMemoryIsBounded();
@@ -263,11 +265,12 @@ class TopicFuzzTests {
 			if (other != this) {
 				Message.NodeState state = new Message.NodeState(other.name, null, 0, null, 1, 0, null,
 						Message.Alive.CAPABILITY_CHANNELS | Message.Alive.CAPABILITY_LINKS, 1, false);
-				this.world.runtime.execute(() -> this.broadcast.updatePeer(state, other.address, status));
+				this.world.runtime
+					.execute(() -> this.broadcast.updatePeer(Capabilities.of(state), other.address, status));
 			}
 		}
 
-		void receive(Message.Extension packet) {
+		void receive(ExtensionMessage packet) {
 			try {
 				this.broadcast.receive(packet);
 			}
@@ -292,16 +295,16 @@ class TopicFuzzTests {
 		}
 
 		@Override
-		public void send(InetSocketAddress to, Message.Extension message) {
+		public void send(InetSocketAddress to, ExtensionMessage message) {
 			assertThat(this.world.packets).hasSizeLessThan(50_000);
 			this.world.packets.add(message);
 			this.world.runtime.schedule(1_000_000, () -> this.world.nodes.get(to.getPort()).receive(message));
 		}
 
 		@Override
-		public void sendOnLink(String member, InetSocketAddress to, Transfer transfer) {
+		public void sendOnLink(String member, InetSocketAddress to, Transfer<ExtensionMessage> transfer) {
 			this.world.runtime.execute(() -> {
-				if (transfer.message() instanceof Message.Extension message) {
+				if ((Object) transfer.message() instanceof ExtensionMessage message) {
 					send(to, message);
 					this.world.runtime.schedule(2_000_000, transfer::acknowledged);
 				}

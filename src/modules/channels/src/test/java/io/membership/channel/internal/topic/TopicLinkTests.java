@@ -11,6 +11,8 @@ import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicMetrics.Counter;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.spi.BacklogCounter;
+import io.membership.internal.spi.Capabilities;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.Transfer;
@@ -188,8 +190,8 @@ class TopicLinkTests {
 			Message.NodeState state = new Message.NodeState(name, null, 0, null, 1, 0, null,
 					Message.Alive.CAPABILITY_CHANNELS | (other.links ? Message.Alive.CAPABILITY_LINKS : 0),
 					other.index + 1, false);
-			TopicLinkTests.this.runtime.execute(
-					() -> this.topics.updatePeer(state, InetSocketAddress.createUnresolved(name, other.index), status));
+			TopicLinkTests.this.runtime.execute(() -> this.topics.updatePeer(Capabilities.of(state),
+					InetSocketAddress.createUnresolved(name, other.index), status));
 		}
 
 		void send(int count, int size) {
@@ -200,14 +202,14 @@ class TopicLinkTests {
 		}
 
 		@Override
-		public void send(InetSocketAddress to, Message.Extension message) {
+		public void send(InetSocketAddress to, ExtensionMessage message) {
 			if (message.body().length <= TopicLinkTests.this.largestDeliveredDatagram) {
 				TopicLinkTests.this.runtime.schedule(1_000_000, () -> deliver(to, message));
 			}
 		}
 
 		@Override
-		public void sendOnLink(String member, InetSocketAddress to, Transfer transfer) {
+		public void sendOnLink(String member, InetSocketAddress to, Transfer<ExtensionMessage> transfer) {
 			Node target = TopicLinkTests.this.nodes.get(to.getPort());
 			assertThat(target.links).isTrue();
 			this.transfers++;
@@ -215,14 +217,14 @@ class TopicLinkTests {
 				if (TopicLinkTests.this.tcpBlocked.test(this, target)) {
 					transfer.failed(new IOException("refused"));
 				}
-				else if (transfer.message() instanceof Message.Extension message) {
+				else if ((Object) transfer.message() instanceof ExtensionMessage message) {
 					deliver(to, message);
 					transfer.acknowledged();
 				}
 			});
 		}
 
-		private void deliver(InetSocketAddress to, Message.Extension message) {
+		private void deliver(InetSocketAddress to, ExtensionMessage message) {
 			assertThatNoException()
 				.isThrownBy(() -> TopicLinkTests.this.nodes.get(to.getPort()).topics.receive(message));
 		}

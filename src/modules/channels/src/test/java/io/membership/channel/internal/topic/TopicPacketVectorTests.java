@@ -16,8 +16,8 @@ import io.membership.channel.internal.topic.TopicPacket.Route;
 import io.membership.channel.internal.topic.TopicPacket.Segment;
 import io.membership.channel.internal.topic.TopicPacket.Status;
 import io.membership.channel.internal.topic.TopicPacket.StreamId;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
-import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class TopicPacketVectorTests {
 	@ParameterizedTest
 	@MethodSource("messages")
 	void aMessageMatchesItsVector(String name, TopicPacket expected) throws WireException {
-		TopicPacket decoded = TopicPacket.decode((Message.Extension) MessageCodec.decode(ChannelVectors.bytes(name), 0,
+		TopicPacket decoded = TopicPacket.decode((ExtensionMessage) MessageCodec.decode(ChannelVectors.bytes(name), 0,
 				ChannelVectors.bytes(name).length));
 		assertThat(decoded).usingRecursiveComparison()
 			.withEqualsForType((one, other) -> Arrays.equals(one.toByteArray(), other.toByteArray()), Payload.class)
@@ -68,7 +68,7 @@ class TopicPacketVectorTests {
 		byte[] payload = new byte[900_000];
 		Data data = new Data(new Route(A, B, C), new StreamId(A, "t".repeat(TopicPacket.MAX_TOPIC_NAME_BYTES), -2),
 				true, 1, new Range(0, Position.START, 0, Position.START), new Segment(0, 0, new Payload(payload, 0)));
-		Message.Extension received = new Message.Extension(Message.Extension.Kind.SEGMENT, data.encode().body());
+		ExtensionMessage received = new ExtensionMessage(ExtensionMessage.Kind.SEGMENT, data.encode().body());
 		assertThat(Allocations.of(() -> MessageCodec.encode(data.encode()))).isLessThan(payload.length * 11L / 10);
 		assertThat(Allocations.of(() -> TopicPacket.decode(received))).isLessThan(payload.length / 10);
 	}

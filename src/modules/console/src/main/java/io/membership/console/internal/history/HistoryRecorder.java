@@ -13,8 +13,7 @@ import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
-import io.membership.gossip.internal.MemberlistMetrics;
-import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.Secrets;
 import io.membership.spring.internal.spi.LocalNode;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +48,11 @@ final class HistoryRecorder {
 
 	/** Polls for changes that raise no event: local pauses and a new primary key. */
 	void recordStallsAndKeyChanges() {
-		MemberlistMetrics metrics = this.node.memberlist().metrics();
-		long count = metrics.count(Counter.STALLS);
+		InternalMemberlist.Stalls stalls = this.node.memberlist().stalls();
+		long count = stalls.count();
 		if (count > this.lastStallCount) {
 			this.history.add("stalled", this.node.memberlist().config().name(), null,
-					"This member was stalled for " + Duration.ofNanos(metrics.lastStallNanos()).toMillis() + " ms");
+					"This member was stalled for " + Duration.ofNanos(stalls.lastNanos()).toMillis() + " ms");
 		}
 		this.lastStallCount = count;
 		String fingerprint = primaryKeyFingerprint();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.TreeMap;
 
 import io.membership.catalog.ServiceEntry;
-import io.membership.internal.spi.Sha256;
+import io.membership.internal.spi.StableHash;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -273,7 +273,7 @@ public final class OwnerRecord {
 
 	private long computeHash() {
 		// Dropping a byte keeps the digest small.
-		return ByteBuffer.wrap(Sha256.of(OwnerUpdate.encode(List.of(toFullUpdate())))).getLong() >>> Byte.SIZE;
+		return ByteBuffer.wrap(StableHash.sha256(OwnerUpdate.encode(List.of(toFullUpdate())))).getLong() >>> Byte.SIZE;
 	}
 
 	/** Returns the sequence up to which every valid entry is known or omitted. */

@@ -10,22 +10,24 @@ import java.util.function.Consumer;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.gossip.internal.context.NodeContext;
-import io.membership.gossip.internal.send.Links;
-import io.membership.gossip.internal.sync.Arrival;
+import io.membership.gossip.internal.rules.Formulas;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.spi.ArrivalSteps;
+import io.membership.internal.spi.BacklogCounter;
 import io.membership.internal.spi.ChannelSupport;
+import io.membership.internal.spi.DropReason;
+import io.membership.internal.spi.ExtensionHost;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.LoopCalls;
 import io.membership.internal.spi.MemoryBudget;
-import io.membership.internal.spi.ProtocolExtension;
+import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.RunningListeners;
+import io.membership.internal.spi.Transfer;
 import io.membership.internal.wire.Message;
 
-/**
- * The parts of one run of a member that its {@link ProtocolExtension} may use. Confined
- * to the event loop, except for {@link #nodeContext}, {@link #loopCalls} and
- * {@link #channelSupport}.
- */
-public final class ExtensionHost {
+/** Implements {@link ExtensionHost} with the parts of one run. */
+final class DefaultExtensionHost implements ExtensionHost {
 
 	/** Estimated memory of an outbound stream, without its message. */
 	private static final int STREAM_OVERHEAD_BYTES = 8192;
@@ -38,57 +40,84 @@ public final class ExtensionHost {
 
 	private long unsentBytes;
 
-	ExtensionHost(GossipParts parts, LoopCalls loopCalls) {
+	DefaultExtensionHost(GossipParts parts, LoopCalls loopCalls) {
 		this.parts = parts;
 		this.loopCalls = loopCalls;
 	}
 
-	/** Returns the name, run id, runtime and memory budget of the member. */
-	public NodeContext nodeContext() {
-		return this.parts.context;
+	@Override
+	public String name() {
+		return this.parts.context.name();
 	}
 
-	/**
-	 * Returns the helper that runs calls on the event loop and completes their futures on
-	 * another thread.
-	 */
+	@Override
+	public long runId() {
+		return this.parts.context.runId();
+	}
+
+	@Override
+	public NodeRuntime runtime() {
+		return this.parts.context.runtime();
+	}
+
+	@Override
+	public MemoryBudget memory() {
+		return this.parts.context.memory();
+	}
+
+	@Override
+	public RunningListeners runningListeners() {
+		return this.parts.context.runningListeners();
+	}
+
+	@Override
 	public LoopCalls loopCalls() {
 		return this.loopCalls;
 	}
 
-	/** Returns how this member announces that it has channels. */
+	@Override
 	public ChannelSupport channelSupport() {
 		return this.parts.channelSupport;
 	}
 
-	/** Returns the known members, as the application sees them. */
+	@Override
 	public List<ClusterMember> members() {
 		return this.parts.members.get();
 	}
 
-	/** Returns whether a member has announced the extension. */
+	@Override
 	public boolean isSupportedBy(String member) {
 		NodeRecord node = this.parts.table.get(member);
 		return node != null && node.supportsExtension(Message.Alive.CAPABILITY_CHANNELS);
 	}
 
-	/** Returns the owner of the question whether this member has found its cluster. */
-	public Arrival arrival() {
+	@Override
+	public ArrivalSteps arrival() {
 		return this.parts.arrival;
 	}
 
-	/** Returns the sender of messages that are too large for a packet. */
-	public Links links() {
-		return this.parts.links;
+	@Override
+	public boolean isUnreachable() {
+		return this.parts.context.addressStatus().isUnreachable();
 	}
 
-	/** Returns the size of the largest message that fits into a packet. */
+	@Override
+	public long scaleInterval(long intervalNanos, int members) {
+		return Formulas.pushPullIntervalNanos(intervalNanos, members);
+	}
+
+	@Override
+	public void sendOnLink(String member, InetSocketAddress to, Transfer<ExtensionMessage> transfer) {
+		this.parts.links.send(member, to, transfer);
+	}
+
+	@Override
 	public int maxMessageBytes() {
 		return this.parts.sender.maxMessageBytes();
 	}
 
-	/** Sends a message in a packet. */
-	public void sendPacket(InetSocketAddress to, Message.Extension message) {
+	@Override
+	public void sendPacket(InetSocketAddress to, ExtensionMessage message) {
 		// A peer may still be listed at the address that this member has taken over. This
 		// member would receive a packet for that peer itself, and forward it forever.
 		if (!to.equals(this.parts.localAddress.advertised())) {
@@ -96,14 +125,10 @@ public final class ExtensionHost {
 		}
 	}
 
-	/**
-	 * Sends a message on a stream, and calls one of the callbacks. If it would exceed the
-	 * memory budget for streams, it sends only one at a time to each member and fails the
-	 * others, because an outsider can replay a request that has a large response.
-	 */
-	public void sendOnStream(InetSocketAddress to, Message.Extension message, Runnable sent,
+	@Override
+	public void sendOnStream(InetSocketAddress to, ExtensionMessage message, Runnable sent,
 			Consumer<IOException> failed) {
-		NodeContext context = nodeContext();
+		NodeContext context = this.parts.context;
 		int size = message.body().length + STREAM_OVERHEAD_BYTES;
 		if (this.streamsByRecipient.containsKey(to)
 				&& this.unsentBytes + size > context.memory().share(MemoryBudget.Use.STREAMS).limit()) {
@@ -127,14 +152,24 @@ public final class ExtensionHost {
 		this.streamsByRecipient.computeIfPresent(to, (address, count) -> (count == 1) ? null : count - 1);
 	}
 
-	/** Asks a peer for its capabilities, if a Go member may have stripped them. */
+	@Override
 	public void requestCapabilitiesIfUnknown(String member) {
 		this.parts.capabilityRepair.requestIfUnknown(member);
 	}
 
-	/** Sends the alive message of this member to a peer that may not know its run. */
+	@Override
 	public void sendLocalAliveTo(String member) {
 		this.parts.stateRepair.sendLocalAliveTo(member);
+	}
+
+	@Override
+	public BacklogCounter backlog() {
+		return this.parts.context.topicBacklog();
+	}
+
+	@Override
+	public void recordDrop(DropReason reason) {
+		this.parts.context.metrics().increment(reason);
 	}
 
 }

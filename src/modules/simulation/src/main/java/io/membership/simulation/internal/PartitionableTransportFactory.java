@@ -1,4 +1,4 @@
-package io.membership.test;
+package io.membership.simulation.internal;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,25 +21,25 @@ import org.jspecify.annotations.Nullable;
  * Real sockets with a switchable partition: a member neither sends nor connects to the
  * other side.
  */
-final class PartitionableTransportFactory implements TransportFactory, AutoCloseable {
+public final class PartitionableTransportFactory implements TransportFactory, AutoCloseable {
 
 	private final NettyTransportFactory delegate = new NettyTransportFactory();
 
 	private volatile Set<InetSocketAddress> separatedSide = Set.of();
 
 	/** Separates addresses from all others. Replaces an earlier partition. */
-	void partition(Collection<InetSocketAddress> side) {
+	public void partition(Collection<InetSocketAddress> side) {
 		this.separatedSide = Set.copyOf(side);
 	}
 
 	/** Returns whether there was a partition. */
-	boolean heal() {
+	public boolean heal() {
 		boolean separated = !this.separatedSide.isEmpty();
 		this.separatedSide = Set.of();
 		return separated;
 	}
 
-	boolean isReachable(InetSocketAddress from, InetSocketAddress to) {
+	public boolean isReachable(InetSocketAddress from, InetSocketAddress to) {
 		Set<InetSocketAddress> side = this.separatedSide;
 		return side.contains(from) == side.contains(to);
 	}

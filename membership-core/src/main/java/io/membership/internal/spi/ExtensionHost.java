@@ -1,0 +1,85 @@
+package io.membership.internal.spi;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.membership.ClusterMember;
+
+/**
+ * All that a {@link ProtocolExtension} can do in one run of a member: use its runtime,
+ * learn about its peers, send to them, and report to its meters. The extension receives
+ * through its {@link ExtensionHandler}. Confined to the event loop, unless a method says
+ * otherwise.
+ */
+public interface ExtensionHost {
+
+	/** Returns the name of the member. Any thread. */
+	String name();
+
+	/** Returns the id of this run. Any thread. */
+	long runId();
+
+	/** Returns the event loop, the clock and the randomness. Any thread. */
+	NodeRuntime runtime();
+
+	/** Returns the budget for data from other members. Any thread. */
+	MemoryBudget memory();
+
+	/** Returns the listener calls that a shutdown waits for. Any thread. */
+	RunningListeners runningListeners();
+
+	/**
+	 * Returns the helper that runs calls on the event loop and completes their futures on
+	 * another thread. Any thread.
+	 */
+	LoopCalls loopCalls();
+
+	/** Returns how this member announces that it has channels. Any thread. */
+	ChannelSupport channelSupport();
+
+	/** Returns the known members, as the application sees them. */
+	List<ClusterMember> members();
+
+	/** Returns whether a member has announced the extension. */
+	boolean isSupportedBy(String member);
+
+	/** Returns the steps by which this member finds its cluster. */
+	ArrivalSteps arrival();
+
+	/** Returns whether other members cannot reach the advertised address. */
+	boolean isUnreachable();
+
+	/** Stretches an interval in a large cluster, as push/pull does. */
+	long scaleInterval(long intervalNanos, int members);
+
+	/** Queues a message on the link to a member, for what exceeds a packet. */
+	void sendOnLink(String member, InetSocketAddress to, Transfer<ExtensionMessage> transfer);
+
+	/** Returns the size of the largest message that fits into a packet. */
+	int maxMessageBytes();
+
+	/** Sends a message in a packet. */
+	void sendPacket(InetSocketAddress to, ExtensionMessage message);
+
+	/**
+	 * Sends a message on a stream, and calls one of the callbacks. If it would exceed the
+	 * memory budget for streams, it sends only one at a time to each member and fails the
+	 * others, because an outsider can replay a request that has a large response.
+	 */
+	void sendOnStream(InetSocketAddress to, ExtensionMessage message, Runnable sent, Consumer<IOException> failed);
+
+	/** Asks a peer for its capabilities, if a Go member may have stripped them. */
+	void requestCapabilitiesIfUnknown(String member);
+
+	/** Sends the alive message of this member to a peer that may not know its run. */
+	void sendLocalAliveTo(String member);
+
+	/** Returns the counter of the messages that wait to be sent, for the meters. */
+	BacklogCounter backlog();
+
+	/** Counts a received message that the extension has dropped. */
+	void recordDrop(DropReason reason);
+
+}
