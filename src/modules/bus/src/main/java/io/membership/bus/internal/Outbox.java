@@ -17,7 +17,6 @@ import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.ArrivalState;
-import io.membership.gossip.internal.sync.Arrival;
 import io.membership.internal.spi.ArrivalSteps;
 import io.membership.internal.spi.BacklogCounter;
 import io.membership.internal.spi.InternalCluster;
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Passes messages from application threads to a {@link Topic} on the event loop. It
  * bounds the bytes that have not entered the topic's send buffer yet, so that a fast
  * publisher waits instead of overflowing the topic's queue. Messages are held while the
- * member is alone and its {@link Arrival} is still searching, unless that would block a
+ * member is alone and its {@code Arrival} is still searching, unless that would block a
  * publisher. Thread-safe.
  * <p>
  * An early copy is the first of the two sends of a cache eviction in a transaction. Its
