@@ -11,39 +11,13 @@
 	</parent>
 
 	<artifactId>membership-compatibility</artifactId>
-	<packaging>pom</packaging>
 	<name>Membership Compatibility</name>
-	<description>Class paths of applications as users have them, and the tests that start them</description>
-
-	<!-- Each module but the last is the class path of one kind of application. -->
-	<modules>
-		<module>admin</module>
-		<module>boot-3.5</module>
-		<module>boot-4.0</module>
-		<module>boot-4.1</module>
-		<module>boot-4.2</module>
-		<module>consul</module>
-		<module>eureka</module>
-		<module>eureka-server</module>
-		<module>gateway-webflux</module>
-		<module>gateway-webmvc</module>
-		<module>json</module>
-		<module>kotlin</module>
-		<module>modulith</module>
-		<module>openfeign</module>
-		<module>security</module>
-		<module>tracing</module>
-		<module>webflux</module>
-		<module>tests</module>
-	</modules>
+	<description>Small applications, started in processes of their own with the class paths that users have</description>
 
 	<properties>
-		<spring-boot.version>4.1.3</spring-boot.version>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
 		<jacoco.skip>true</jacoco.skip>
-		<!-- The dependencies of third-party libraries need not converge. -->
-		<enforcer.skip>true</enforcer.skip>
 	</properties>
 
 	<dependencies>
@@ -60,23 +34,494 @@
 	<build>
 		<plugins>
 			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-dependency-plugin</artifactId>
-				<version>3.11.0</version>
+				<groupId>org.codehaus.gmavenplus</groupId>
+				<artifactId>gmavenplus-plugin</artifactId>
+				<version>4.2.1</version>
+				<dependencies>
+					<dependency>
+						<groupId>org.apache.groovy</groupId>
+						<artifactId>groovy</artifactId>
+						<version>5.0.3</version>
+					</dependency>
+				</dependencies>
 				<executions>
 					<execution>
-						<id>class-path</id>
-						<phase>process-classes</phase>
+						<id>class-paths</id>
+						<phase>generate-test-resources</phase>
 						<goals>
-							<goal>build-classpath</goal>
+							<goal>execute</goal>
 						</goals>
 						<configuration>
-							<includeScope>runtime</includeScope>
-							<outputFile>${project.build.directory}/class-path.txt</outputFile>
+							<includeClasspath>PLUGIN_ONLY</includeClasspath>
+							<!-- Otherwise, the plugin warns that it cannot offer Ant to the script. -->
+							<properties>
+								<ant>unused</ant>
+							</properties>
+							<scripts>
+								<script>${project.basedir}/class-paths.groovy</script>
+							</scripts>
 						</configuration>
 					</execution>
 				</executions>
 			</plugin>
 		</plugins>
 	</build>
+
+	<!-- Each profile but the first is the class path of one kind of application, which class-paths.groovy resolves. -->
+	<profiles>
+		<!-- What this module compiles against. Maven turns it off when another profile of this POM is active. -->
+		<profile>
+			<id>tests</id>
+			<activation>
+				<activeByDefault>true</activeByDefault>
+			</activation>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-security</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-commons</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework</groupId>
+					<artifactId>spring-webflux</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>com.fasterxml.jackson.core</groupId>
+					<artifactId>jackson-databind</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>com.google.code.gson</groupId>
+					<artifactId>gson</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>io.membership</groupId>
+					<artifactId>membership-bus</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework</groupId>
+					<artifactId>spring-tx</artifactId>
+				</dependency>
+				<!-- These three provide annotations and interfaces. -->
+				<dependency>
+					<groupId>org.springframework.modulith</groupId>
+					<artifactId>spring-modulith-events-api</artifactId>
+					<version>${spring-modulith.version}</version>
+					<exclusions>
+						<exclusion>
+							<groupId>*</groupId>
+							<artifactId>*</artifactId>
+						</exclusion>
+					</exclusions>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-openfeign-core</artifactId>
+					<version>${spring-cloud-openfeign.version}</version>
+					<exclusions>
+						<exclusion>
+							<groupId>*</groupId>
+							<artifactId>*</artifactId>
+						</exclusion>
+					</exclusions>
+				</dependency>
+				<dependency>
+					<groupId>de.codecentric</groupId>
+					<artifactId>spring-boot-admin-server</artifactId>
+					<version>${spring-boot-admin.version}</version>
+					<exclusions>
+						<exclusion>
+							<groupId>*</groupId>
+							<artifactId>*</artifactId>
+						</exclusion>
+					</exclusions>
+				</dependency>
+
+				<dependency>
+					<groupId>io.membership</groupId>
+					<artifactId>membership-test-support</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-test</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-jdbc</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<groupId>com.h2database</groupId>
+					<artifactId>h2</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<!-- Only for the build order: some class paths contain these modules. -->
+				<dependency>
+					<groupId>io.membership</groupId>
+					<artifactId>membership-console</artifactId>
+					<version>${project.version}</version>
+					<type>pom</type>
+					<scope>test</scope>
+					<exclusions>
+						<exclusion>
+							<groupId>*</groupId>
+							<artifactId>*</artifactId>
+						</exclusion>
+					</exclusions>
+				</dependency>
+				<dependency>
+					<groupId>io.membership</groupId>
+					<artifactId>membership-jobs</artifactId>
+					<version>${project.version}</version>
+					<type>pom</type>
+					<scope>test</scope>
+					<exclusions>
+						<exclusion>
+							<groupId>*</groupId>
+							<artifactId>*</artifactId>
+						</exclusion>
+					</exclusions>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- Only the starter and discovery. It is also active with each profile below, which can override it. -->
+		<profile>
+			<id>starter</id>
+			<properties>
+				<spring-boot.version>4.1.3</spring-boot.version>
+			</properties>
+		</profile>
+		<!-- The server of Spring Boot Admin. -->
+		<profile>
+			<id>admin</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>de.codecentric</groupId>
+					<artifactId>spring-boot-admin-starter-server</artifactId>
+					<version>${spring-boot-admin.version}</version>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-commons</artifactId>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- A version that is not supported, which the starter must say. -->
+		<profile>
+			<id>boot-3.5</id>
+			<properties>
+				<spring-boot.version>3.5.16</spring-boot.version>
+			</properties>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-web</artifactId>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- The newest 4.0. -->
+		<profile>
+			<id>boot-4.0</id>
+			<properties>
+				<spring-boot.version>4.0.10</spring-boot.version>
+			</properties>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-loadbalancer</artifactId>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- The newest 4.1. -->
+		<profile>
+			<id>boot-4.1</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-loadbalancer</artifactId>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- The newest 4.2. -->
+		<profile>
+			<id>boot-4.2</id>
+			<properties>
+				<spring-boot.version>4.2.1</spring-boot.version>
+				<spring-cloud-commons.version>5.1.0</spring-cloud-commons.version>
+			</properties>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-loadbalancer</artifactId>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- Spring Cloud's starter for Consul beside ours. -->
+		<profile>
+			<id>consul</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-starter-consul-discovery</artifactId>
+					<version>${spring-cloud-commons.version}</version>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- Spring Cloud's starter for Eureka beside ours. -->
+		<profile>
+			<id>eureka</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-starter-netflix-eureka-client</artifactId>
+					<version>5.0.4</version>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- The Eureka server that applications register with. -->
+		<profile>
+			<id>eureka-server</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-starter-netflix-eureka-server</artifactId>
+					<version>5.0.4</version>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- Spring Cloud Gateway, reactive. -->
+		<profile>
+			<id>gateway-webflux</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-starter-gateway-server-webflux</artifactId>
+					<version>5.0.5</version>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-starter-loadbalancer</artifactId>
+					<version>${spring-cloud-commons.version}</version>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- Spring Cloud Gateway in a servlet container. -->
+		<profile>
+			<id>gateway-webmvc</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-starter-gateway-server-webmvc</artifactId>
+					<version>5.0.5</version>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-starter-loadbalancer</artifactId>
+					<version>${spring-cloud-commons.version}</version>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- Both web stacks and three JSON libraries, from which a test selects. -->
+		<profile>
+			<id>json</id>
+			<dependencies>
+				<!-- Keeps these two and their dependencies off the class path. The test adds the class path "starter". -->
+				<dependency>
+					<groupId>io.membership</groupId>
+					<artifactId>membership-spring-boot-starter</artifactId>
+					<scope>provided</scope>
+				</dependency>
+				<dependency>
+					<groupId>io.membership</groupId>
+					<artifactId>membership-discovery</artifactId>
+					<scope>provided</scope>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webflux</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-gson</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-jackson2</artifactId>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- A Kotlin application with coroutines, and the Kotlin compiler and Lombok, with which the tests build their classes. -->
+		<profile>
+			<id>kotlin</id>
+			<dependencies>
+				<dependency>
+					<groupId>io.membership</groupId>
+					<artifactId>membership-jobs</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.jetbrains.kotlin</groupId>
+					<artifactId>kotlin-reflect</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.jetbrains.kotlinx</groupId>
+					<artifactId>kotlinx-coroutines-reactor</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.jetbrains.kotlin</groupId>
+					<artifactId>kotlin-compiler-embeddable</artifactId>
+					<version>2.3.21</version>
+				</dependency>
+				<dependency>
+					<groupId>tools.jackson.module</groupId>
+					<artifactId>jackson-module-kotlin</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.projectlombok</groupId>
+					<artifactId>lombok</artifactId>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- Remote events with Spring Modulith's event publication registry. -->
+		<profile>
+			<id>modulith</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>io.membership</groupId>
+					<artifactId>membership-bus</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.modulith</groupId>
+					<artifactId>spring-modulith-starter-jdbc</artifactId>
+					<version>${spring-modulith.version}</version>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-jdbc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>com.h2database</groupId>
+					<artifactId>h2</artifactId>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- A caller that uses Spring Cloud OpenFeign, with retries. -->
+		<profile>
+			<id>openfeign</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-starter-openfeign</artifactId>
+					<version>${spring-cloud-openfeign.version}</version>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.retry</groupId>
+					<artifactId>spring-retry</artifactId>
+					<version>2.0.13</version>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-starter-loadbalancer</artifactId>
+					<version>${spring-cloud-commons.version}</version>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- Spring Security, with its defaults. -->
+		<profile>
+			<id>security</id>
+			<dependencies>
+				<dependency>
+					<groupId>io.membership</groupId>
+					<artifactId>membership-console</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-security</artifactId>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- A tracer that exports to Zipkin. -->
+		<profile>
+			<id>tracing</id>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webmvc</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-zipkin</artifactId>
+				</dependency>
+			</dependencies>
+		</profile>
+		<!-- A reactive application. -->
+		<profile>
+			<id>webflux</id>
+			<dependencies>
+				<dependency>
+					<groupId>io.membership</groupId>
+					<artifactId>membership-console</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-webflux</artifactId>
+				</dependency>
+			</dependencies>
+		</profile>
+	</profiles>
 </project>

@@ -80,7 +80,7 @@ build() {
   shift
   if [ $# -gt 0 ]; then
     mkdir -p src/main/java
-    cp "$root/src/testing/compatibility/tests/src/main/java/${main//.//}.java" src/main/java
+    cp "$root/src/testing/compatibility/src/main/java/${main//.//}.java" src/main/java
   fi
   "build_with_$tool" org.springframework.boot:spring-boot-starter-{webmvc,actuator} \
     io.micrometer:micrometer-registry-prometheus "${@/#/$group:}"
@@ -134,7 +134,7 @@ trap 'for number in "${!instances[@]}"; do kill_instance "$number"; done' EXIT
 group=$(first_element groupId pom.xml)
 version=$(first_element version pom.xml)
 oldest=$(first_element spring-boot.version pom.xml)
-newest=$(first_element spring-boot.version "$(printf '%s\n' src/testing/compatibility/boot-*/pom.xml | sort -V | tail -n 1)")
+newest=$(sed -nE 's/.*<spring-boot.version>(.*)<.*/\1/p' src/testing/compatibility/pom.xml | sort -V | tail -n 1)
 read -ra published <<< "$(sed -nE '/<dependencyManagement>/,$ s|.*<artifactId>(membership-.*)<.*|\1|p' src/modules/bom/pom.xml | xargs)"
 
 rm -rf "$staged" "$work"

@@ -29,8 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("ci")
 class JsonLibraryTests {
 
-	/** The parent module, which has only the starter and discovery. */
-	private static final String STARTER = ".";
+	/** The class path that has only the starter and discovery. */
+	private static final String STARTER = "starter";
 
 	private static final String KEY = "////AAAAAAAAAAAAAAAAAA==";
 

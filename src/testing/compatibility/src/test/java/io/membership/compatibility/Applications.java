@@ -27,7 +27,7 @@ final class Applications implements AutoCloseable {
 
 	/**
 	 * Starts an application and waits until it is ready.
-	 * @param classPath the module with its class path
+	 * @param classPath the profile of the POM that declares its class path
 	 * @param application its main class
 	 * @param properties its properties
 	 * @param jvmOptions options of its JVM
@@ -41,7 +41,7 @@ final class Applications implements AutoCloseable {
 
 	/**
 	 * Starts an application that may fail.
-	 * @param classPath the module with its class path
+	 * @param classPath the profile of the POM that declares its class path
 	 * @param application its main class
 	 * @param properties its properties
 	 * @param jvmOptions options of its JVM
@@ -56,7 +56,9 @@ final class Applications implements AutoCloseable {
 		}
 	}
 
-	/** Starts an application that may fail, with a class path that no module has. */
+	/**
+	 * Starts an application that may fail, with a class path that no profile declares.
+	 */
 	ApplicationProcess launch(String name, String classPath, String mainClass, Map<String, Object> properties,
 			String... jvmOptions) {
 		Map<String, Object> all = new HashMap<>(Map.of("spring.application.name", "app-" + this.processes.size(),
@@ -86,7 +88,7 @@ final class Applications implements AutoCloseable {
 	/** Returns the class path that the build has resolved, and these applications. */
 	static String read(String classPath) throws IOException {
 		return Path.of("target", "classes").toAbsolutePath() + File.pathSeparator
-				+ Files.readString(Path.of("..", classPath, "target", "class-path.txt")).strip();
+				+ Files.readString(Path.of("target", "class-paths", classPath + ".txt"));
 	}
 
 	/** Returns the entries of a class path whose file names match. */
