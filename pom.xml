@@ -108,8 +108,6 @@
 		<!-- How long Jazzer runs each @Property, and a regular expression that selects them. -->
 		<fuzz>3s</fuzz>
 		<fuzz.only>.</fuzz.only>
-		<!-- The maximum number of mutants per class. -->
-		<mutation.limit>10000</mutation.limit>
 	</properties>
 
 	<dependencyManagement>
@@ -436,35 +434,6 @@
 				</plugin>
 				<!-- The remaining plugins run only from the command line; see src/docs/internals/campaigns-and-reports.md. -->
 				<plugin>
-					<groupId>org.pitest</groupId>
-					<artifactId>pitest-maven</artifactId>
-					<version>1.30.2</version>
-					<dependencies>
-						<dependency>
-							<groupId>org.pitest</groupId>
-							<artifactId>pitest-junit5-plugin</artifactId>
-							<version>1.2.3</version>
-						</dependency>
-					</dependencies>
-					<configuration>
-						<targetClasses>io.membership.${mutation}.*</targetClasses>
-						<targetTests>io.membership.${mutation}.*,io.membership.cluster.*,io.membership.channel.*,io.membership.ConfigGroupTests</targetTests>
-						<!-- Only one module of the build contains the package. -->
-						<failWhenNoMutations>false</failWhenNoMutations>
-						<excludedGroups>checks,ci,interop,slow</excludedGroups>
-						<features>+CLASSLIMIT(limit[${mutation.limit}])</features>
-						<parseSurefireConfig>false</parseSurefireConfig>
-						<parseSurefireArgLine>false</parseSurefireArgLine>
-						<!-- Each mutant discards compiled code, so the optimizing compiler never pays off. -->
-						<jvmArgs>-Xmx1g,-XX:TieredStopAtLevel=1</jvmArgs>
-						<!-- A time-out counts as a kill, so a busy machine must not cause one. -->
-						<timeoutFactor>4</timeoutFactor>
-						<timeoutConstant>8000</timeoutConstant>
-						<outputFormats>CSV,HTML</outputFormats>
-						<reportsDirectory>${project.build.directory}/mutation/${mutation}</reportsDirectory>
-					</configuration>
-				</plugin>
-				<plugin>
 					<groupId>org.jacoco</groupId>
 					<artifactId>jacoco-maven-plugin</artifactId>
 					<version>0.8.15</version>
@@ -693,138 +662,6 @@
 							<execution>
 								<id>default-test</id>
 								<phase>none</phase>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<!-- PIT's targets for the protections of SECURITY.md; see src/docs/internals/campaigns-and-reports.md. -->
-		<profile>
-			<id>protections</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.pitest</groupId>
-						<artifactId>pitest-maven</artifactId>
-						<configuration>
-							<!-- Drop a check or a call, or miscount. PIT's default only negates a check, which any test notices. -->
-							<mutators>REMOVE_CONDITIONALS,VOID_METHOD_CALLS,MATH,TRUE_RETURNS</mutators>
-							<!-- Without the native transport, the socket tests run once instead of twice. -->
-							<jvmArgs>-Xmx1g,-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-Dio.netty.transport.noNative=true</jvmArgs>
-							<mutationUnitSize>30</mutationUnitSize>
-							<reportsDirectory>${project.build.directory}/mutation/${mojoExecution.executionId}</reportsDirectory>
-						</configuration>
-						<executions>
-							<execution>
-								<id>streams</id>
-								<configuration>
-									<targetClasses>*.ByteBudget*,*.FrameBuffer*,*.InboundLink*,*.InboundStream*,*.OutboundLink*,*.OutboundStream*,*.Permit*,*.StreamAcceptor*,*.StreamLimits*</targetClasses>
-									<targetTests>*.ExchangeTests*,*.FrameBufferTests*,*.InboundStreamTests*,*.LinkLimitsTests*,*.StreamAcceptorTests*,*.StreamBudgetTests*,*.StreamLimitsTests*,*.UnauthenticatedStreamTests*</targetTests>
-									<mutationThreshold>66</mutationThreshold>
-								</configuration>
-							</execution>
-							<execution>
-								<id>packets</id>
-								<configuration>
-									<targetClasses>*.FramedConnection*,*.LoopRuntime*,*.PacketBufferAllocator*,*.PacketConnection*,*.PacketFrameDecoder*,*.PacketReceiver*,*.TimerQueue*</targetClasses>
-									<targetTests>*.FramedConnectionTests*,*.PacketBufferAllocatorTests*,*.PacketsByTcpTests*,*.SendBudgetTests*,*.StreamBudgetTests*,*.TimerQueueTests*,*.UnauthenticatedStreamTests*</targetTests>
-									<excludedGroups>checks,interop,slow</excludedGroups>
-									<mutationThreshold>61</mutationThreshold>
-								</configuration>
-							</execution>
-							<execution>
-								<id>handshakes</id>
-								<configuration>
-									<targetClasses>*.HandshakeLimiter*,*QuietSslHandler,*.TlsHandshakeHandler*</targetClasses>
-									<targetTests>*.HandshakeLimiterTests*,*.UnauthenticatedHandshakeTests*</targetTests>
-									<excludedGroups>checks,interop,slow</excludedGroups>
-									<mutationThreshold>61</mutationThreshold>
-								</configuration>
-							</execution>
-							<execution>
-								<id>tls</id>
-								<configuration>
-									<targetClasses>*.StreamTls*,*.TrustMonitor*</targetClasses>
-									<targetTests>*.StreamTlsTests*,*.TlsAdmissionTests*</targetTests>
-									<mutationThreshold>50</mutationThreshold>
-								</configuration>
-							</execution>
-							<execution>
-								<id>requests</id>
-								<configuration>
-									<targetClasses>*.DefaultExtensionHost*,*.InboundRequests*,*.PushPull*,*.SocketFailureDetector*,*.Streams*</targetClasses>
-									<targetTests>*.AddressReuseTests*,*.ExtensionHostTests*,*.PushPullTests*,*.SocketFailureDetectorFuzzTests*,*.UnauthenticatedStreamTests*</targetTests>
-									<mutationThreshold>42</mutationThreshold>
-								</configuration>
-							</execution>
-							<execution>
-								<id>admission</id>
-								<configuration>
-									<targetClasses>*.AliveGate*,*.EncryptionMonitor*,*.MemberCapacity*,*.PingResponder*,*.Pinger*,*.TransportConfig*</targetClasses>
-									<targetTests>*.AliveGateTests*,*.EncryptionMonitorTests*,*.HostileTrafficTests*,*.JoinTests*,*.MemoryBudgetTests*,*.OldClusterTests*</targetTests>
-									<mutationThreshold>55</mutationThreshold>
-								</configuration>
-							</execution>
-							<execution>
-								<id>queries</id>
-								<configuration>
-									<targetClasses>*.DirectQueries*,*.LamportBuffer*,*.OutgoingQuery*,*.QueryReceiver*,*.Replies*</targetClasses>
-									<targetTests>*.DirectQueriesTests*,*.DirectQueryTests*,*.EncryptionAttackTests*,*.LamportBufferTests*,*.LargeAnswerTests*,*.QueryTests*,*.RelayTests*</targetTests>
-									<mutationThreshold>76</mutationThreshold>
-								</configuration>
-							</execution>
-							<execution>
-								<id>keys</id>
-								<configuration>
-									<targetClasses>*.DurableFile*,*.KeyRotator*,*.QueryKeyTransport*</targetClasses>
-									<targetTests>*.ClusterKeysTests*,*.EncryptionAttackTests*,*.KeyRotationTests*,*.KeyringFileTests*</targetTests>
-									<excludedGroups>checks,interop,slow</excludedGroups>
-									<mutationThreshold>57</mutationThreshold>
-								</configuration>
-							</execution>
-							<execution>
-								<id>codecs</id>
-								<configuration>
-									<targetClasses>*.CodecSettings*,*.Label*,*.LimitedExecutor*,*.Mailbox*,*.MergingQueue*,*.PacketDecoder*,*.SafeText*,*.StreamCodec*</targetClasses>
-									<targetTests>*.EncryptionTransitionTests*,*.LabelTests*,*.LimitedExecutorTests*,*.MailboxTests*,*.PacketCodecTests*,*.SafeTextTests*,*.StreamCodecTests*</targetTests>
-									<excludedGroups>checks,interop,slow</excludedGroups>
-									<mutationThreshold>80</mutationThreshold>
-								</configuration>
-							</execution>
-							<execution>
-								<id>starter</id>
-								<configuration>
-									<targetClasses>*.EncryptionKeys*,*.QueryThreads*,*.SignatureCheckingTrustManager*</targetClasses>
-									<targetTests>*.ClusterPropertiesTests*,*.EncryptionKeysTests*,*.QueryThreadsTests*,*.SignatureCheckingTrustManagerTests*</targetTests>
-									<excludedGroups>checks,interop,slow</excludedGroups>
-									<mutationThreshold>76</mutationThreshold>
-								</configuration>
-							</execution>
-							<execution>
-								<id>bundles</id>
-								<configuration>
-									<targetClasses>*.ProtectionCheck*,*.SslBundleEngines*</targetClasses>
-									<targetTests>*.MemberTlsTests*,*.MembershipAutoConfigurationTests*,*.SignatureCheckingTrustManagerTests*,*.SslBundleEnginesTests*</targetTests>
-									<excludedGroups>checks,interop,slow</excludedGroups>
-									<mutationThreshold>82</mutationThreshold>
-								</configuration>
-							</execution>
-							<execution>
-								<id>agent</id>
-								<configuration>
-									<targetClasses>*.AuthThrottle*,*.MdnsLookup*,*.MdnsResponder*,*.RpcServerConfig*</targetClasses>
-									<targetTests>*.MdnsTests*,*.MdnsResponderTests*,*.RpcServerConfigTests*,*.RpcSessionTests*</targetTests>
-									<mutationThreshold>54</mutationThreshold>
-								</configuration>
-							</execution>
-							<execution>
-								<id>channels</id>
-								<configuration>
-									<targetClasses>*.ChannelMemory*,*.StateCalls*</targetClasses>
-									<targetTests>*.ChannelMemoryTests*,*.StateChannelTests*</targetTests>
-									<mutationThreshold>78</mutationThreshold>
-								</configuration>
 							</execution>
 						</executions>
 					</plugin>

@@ -87,40 +87,14 @@ jobs:
           ./mvnw -B test -pl membership-core -am -Dtest=DetectorExperimentTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dmembership.detector.report=true -Dtest.jit=4
 
-  # Do the security tests notice a missing check or call in a protection? The root POM defines the targets.
-  protections:
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
-    strategy:
-      fail-fast: false
-      matrix:
-        target: [streams, packets, handshakes, tls, requests, admission, queries, keys, codecs]
-        module: [membership-core]
-        include:
-          - { target: starter, module: membership-spring-boot-starter }
-          - { target: bundles, module: membership-spring-boot-starter }
-          - { target: agent, module: src/modules/agent }
-          - { target: channels, module: src/modules/channels }
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: '17'
-          cache: maven
-      - run: >-
-          ./mvnw -B test-compile pitest:mutationCoverage@${{ matrix.target }} -Pprotections
-          -pl ${{ matrix.module }} -am -Dthreads=4
-      - uses: actions/upload-artifact@v7
-        if: always()
-        with:
-          name: protections-${{ matrix.target }}
-          path: "**/target/mutation"
-
-  # Do they notice a protection that is wired wrongly?
+  # Do the security tests notice a broken protection? Each group is a file in src/testing/mutants.
   mutants:
     runs-on: ubuntu-latest
     timeout-minutes: 330
+    strategy:
+      fail-fast: false
+      matrix:
+        group: [encryption, endpoints, mdns, members, packets, requests, streams, tls]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
@@ -130,28 +104,7 @@ jobs:
           cache: maven
       # The mDNS tests create a network namespace.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: src/testing/scripts/mutants.sh
-
-  # Do the fast tests notice broken code?
-  mutation:
-    runs-on: ubuntu-latest
-    timeout-minutes: 330
-    strategy:
-      fail-fast: false
-      matrix:
-        package: [internal.wire, gossip, cluster, catalog]
-    steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: '17'
-          cache: maven
-      - run: ./mvnw -B test-compile pitest:mutationCoverage -pl src/modules/discovery -am -Dmutation=${{ matrix.package }} -Dthreads=4
-      - uses: actions/upload-artifact@v7
-        with:
-          name: mutation-${{ matrix.package }}
-          path: "**/target/mutation"
+      - run: src/testing/scripts/mutants.sh '${{ matrix.group }}:'
 
   fuzz:
     runs-on: ubuntu-latest
