@@ -19,6 +19,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The defaults are never worse than plain gossip. {@code -Dcampaign.seeds} and
  * {@code -Dcampaign.start} choose the seeds, and {@code -Dcampaign.seed} plays one, as in
  * {@link CampaignTests}.
+ * <p>
+ * Each scenario runs with the defaults, and again without direct copies and the exit
+ * watch. The defaults must not lose or repeat more messages, cause more false failures,
+ * or be clearly slower at the 99th percentile. Loss and delay are not compared if a burst
+ * meets a blocked listener with a small queue, because the defaults lose more in that
+ * case.
  */
 class DifferentialTests {
 

@@ -26,7 +26,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs two applications among real Serf agents, which relay most of their gossip and
- * strip the protocol extensions from it.
+ * strip the protocol extensions from it. For a full run, add
+ * {@code -Dagents.pauses=30 -Dagents.joins=10}. The reports are in
+ * {@code target/among-agents}.
  */
 @Tag("slow")
 @RequiresVirtualNetwork

@@ -15,7 +15,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Plays random {@linkplain Rollout rollouts} in virtual time. {@code -Drollout.seeds=500}
- * plays more, and {@code -Drollout.start=N} other ones.
+ * plays more, and {@code -Drollout.start=N} other ones. A failure prints the story of its
+ * seed, and {@code -Drollout.timeline=true} adds the member events. To cover another kind
+ * of store, implement {@link Store} and add it to {@link Store.Kind}.
+ * <p>
+ * Whatever the seeds, the size of the state, and the surge, all of these must hold:
+ * <ul>
+ * <li>An instance with a mismatched cluster name or key never becomes ready or runs a
+ * job, and any other instance becomes ready.
+ * <li>An instance that becomes ready has every write that all instances had before it
+ * started.
+ * <li>Every acknowledged write survives. On a channel, that is every call of
+ * {@code broadcast}; with a delegate, a write that has reached all instances.
+ * <li>No trigger runs twice.
+ * </ul>
+ * A crash excuses only the writes that no other ready instance had, and the runs that the
+ * instance could not report. If it was the last ready instance, any trigger may run
+ * again, and a start in progress may fail.
  */
 class RolloutTests {
 
