@@ -69,12 +69,12 @@ mutant 'a watch for another member keeps its permit' UnauthenticatedStreamTests#
 mutant 'a watch after a leave keeps its permit' UnauthenticatedStreamTests#everyKindOfRequestReturnsItsPermitAndItsBytes \
   SocketFailureDetector.java $'(this.localMemberLeft) {\n\t\t\tconnection.close();' $'(this.localMemberLeft) {\n\t\t\t'
 mutant 'channel responses ignore the budget' ExtensionHostTests#unsentMessagesShareOneBudgetUntilTheyAreSentOrFailButLeaveRoomForOneToEachMember \
-  ExtensionHost.java 'this.streamsByRecipient.containsKey(to)' 'false'
+  DefaultExtensionHost.java 'this.streamsByRecipient.containsKey(to)' 'false'
 mutant 'a channel response that is sent keeps its bytes' ExtensionHostTests#unsentMessagesShareOneBudgetUntilTheyAreSentOrFailButLeaveRoomForOneToEachMember \
-  ExtensionHost.java 'onStreamEnded(to, size);' ''
+  DefaultExtensionHost.java 'onStreamEnded(to, size);' ''
 mutant 'a channel response that fails keeps its bytes' ExtensionHostTests#unsentMessagesShareOneBudgetUntilTheyAreSentOrFailButLeaveRoomForOneToEachMember \
-  ExtensionHost.java $'(cause) -> {\n\t\t\tonStreamEnded(to, size);' $'(cause) -> {\n\t\t\t'
+  DefaultExtensionHost.java $'(cause) -> {\n\t\t\tonStreamEnded(to, size);' $'(cause) -> {\n\t\t\t'
 mutant 'channel responses stay in the total' ExtensionHostTests#unsentMessagesShareOneBudgetUntilTheyAreSentOrFailButLeaveRoomForOneToEachMember \
-  ExtensionHost.java 'this.unsentBytes -= size;' ''
+  DefaultExtensionHost.java 'this.unsentBytes -= size;' ''
 mutant 'channel responses stay counted for their member' ExtensionHostTests#unsentMessagesShareOneBudgetUntilTheyAreSentOrFailButLeaveRoomForOneToEachMember \
-  ExtensionHost.java '(count == 1) ? null : count - 1' 'count'
+  DefaultExtensionHost.java '(count == 1) ? null : count - 1' 'count'
