@@ -298,7 +298,7 @@
 							</configurationParameters>
 						</properties>
 						<systemPropertyVariables>
-							<membership.interop.required>${interop.required}</membership.interop.required>
+							<interop.required>${interop.required}</interop.required>
 							<!-- Variables such as SERVER_PORT in the developer's environment must not configure the tests. -->
 							<spring.getenv.ignore>true</spring.getenv.ignore>
 						</systemPropertyVariables>

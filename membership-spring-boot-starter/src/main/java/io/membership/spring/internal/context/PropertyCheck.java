@@ -45,8 +45,8 @@ public final class PropertyCheck
 	private static final List<String> SERF_ONLY_PROPERTIES = List.of("snapshot.path", "encryption.keyring-file",
 			"seeds.mdns", "rpc.enabled", "event-handlers");
 
-	/** System properties of the test tools, which have no metadata. */
-	private static final List<String> TEST_TOOL_PREFIXES = List.of("simulation", "interop");
+	/** The system properties of the simulator have no metadata. */
+	private static final String SIMULATION_PREFIX = "simulation";
 
 	private final Environment environment;
 
@@ -81,7 +81,7 @@ public final class PropertyCheck
 			logger.info("Misspelled membership.* properties are not detected, because jackson-core or a module's "
 					+ "spring-configuration-metadata.json is missing, as in a shaded jar");
 		}
-		List<String> unchecked = new ArrayList<>(TEST_TOOL_PREFIXES);
+		List<String> unchecked = new ArrayList<>(List.of(SIMULATION_PREFIX));
 		for (OptionalModule module : OptionalModule.ALL) {
 			if (!module.isPresent(classes)) {
 				module.propertyPrefixes()

@@ -184,7 +184,7 @@ class PropertyCheckTests {
 	@ValueSource(strings = { "membership.bindPort=0 membership.node_name=a membership.join[0]=a membership.tags.a.b=c",
 			"MEMBERSHIP_BIND_PORT=0 MEMBERSHIP_CLUSTERNAME=a MEMBERSHIP_JOIN_0=a MEMBERSHIP_SEEDS_RETRY_MAX_DELAY=1s",
 			"MEMBERSHIP_ENCRYPTION_KEY=a membership.encryption.keys=${MEMBERSHIP_ENCRYPTION_KEY}",
-			"membership.simulation.seed=1 membership.interop.required=true", "membership.seeds=",
+			"membership.simulation.seed=1", "membership.seeds=",
 			"membership.seeds.jdbc.enabled=true membership.seeds.jdbc.expiry=1m",
 			"membership.seeds.srv[0]=a membership.seeds.name-servers=b",
 			"membership.protocol=memberlist membership.metadata=a membership.services.enabled=false" })

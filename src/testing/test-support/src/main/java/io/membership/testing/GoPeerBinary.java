@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class GoPeerBinary {
 
 	/** Where Debian's golang-github-hashicorp-memberlist-dev puts the sources. */
-	private static final Path GOPATH = Path.of(System.getProperty("membership.interop.gopath", "/usr/share/gocode"));
+	private static final Path GOPATH = Path.of(System.getProperty("interop.gopath", "/usr/share/gocode"));
 
 	private static final String MEMBERLIST_SOURCE_PATH = "src/github.com/hashicorp/memberlist";
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 public final class Requirement {
 
 	/** System property that turns a missing requirement into an error. */
-	public static final String PROPERTY = "membership.interop.required";
+	public static final String PROPERTY = "interop.required";
 
 	private Requirement() {
 	}
