@@ -34,8 +34,8 @@ public interface InternalChannels extends Channels {
 	/**
 	 * Waits until each open channel has its state, or knows that no member has one.
 	 * @return completes off the event loop; fails with an
-	 * {@link io.membership.internal.spi.ArrivalException} if a state cannot be
-	 * fetched, and otherwise if the member is not running
+	 * {@link io.membership.internal.spi.ArrivalException} if a state cannot be fetched,
+	 * and otherwise if the member is not running
 	 */
 	CompletableFuture<?> whenFetched();
 
