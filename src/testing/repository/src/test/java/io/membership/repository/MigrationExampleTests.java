@@ -1,13 +1,11 @@
 package io.membership.repository;
 
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 import io.membership.Addresses;
 import io.membership.ClusterMember;
@@ -39,8 +37,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * Runs the examples of the guide to migrating from Hazelcast or JGroups in a cluster,
- * together with those of the coordinator and of a state channel.
+ * Runs the examples that replace Hazelcast's or JGroups' coordinator and state transfer
+ * in a cluster.
  */
 @Tag("checks")
 class MigrationExampleTests {
@@ -54,13 +52,7 @@ class MigrationExampleTests {
 
 	@Test
 	void aNewMemberFetchesLargeStateAndFindsTheOldestMember(@TempDir Path classes) throws Exception {
-		DocumentExamples.compile(DocumentExamples.all()
-			.stream()
-			.filter((example) -> example.getName().contains("hazelcast")
-					|| example.getName().matches(".*/(Coordinator|BlockedAddresses)\\.java"))
-			.toList(), classes);
-		try (URLClassLoader loader = new URLClassLoader(new URL[] { classes.toUri().toURL() },
-				getClass().getClassLoader())) {
+		try (URLClassLoader loader = DocumentExamples.load(classes, "Coordinator", "BlockedAddresses")) {
 			ApplicationContext old = start("old", "", loader);
 			Owners owners = old.getBean(Owners.class);
 			assertThatExceptionOfType(NoQuorumException.class).isThrownBy(() -> owners.awaitOldest(Duration.ZERO));
@@ -76,19 +68,11 @@ class MigrationExampleTests {
 			await("the oldest member")
 				.until(() -> added.getBean(Owners.class).oldest().filter(oldest::equals).isPresent());
 			await("one coordinator").until(() -> isCoordinator(old) && !isCoordinator(added));
-			await("the view").until(() -> view(added).size() == 2);
-
-			this.members.get(0).close();
-			await("the leave").until(() -> view(added).size() == 1);
 		}
 	}
 
 	private static boolean isCoordinator(ApplicationContext member) {
 		return ReflectionTestUtils.invokeMethod(member.getBean("coordinator"), "isLocal");
-	}
-
-	private static Set<?> view(ApplicationContext member) {
-		return (Set<?>) ReflectionTestUtils.getField(member.getBean("view"), "members");
 	}
 
 	private ApplicationContext start(String name, String seed, ClassLoader loader) throws ClassNotFoundException {
@@ -98,8 +82,7 @@ class MigrationExampleTests {
 			.of("membership.node-name=" + name, "membership.join=" + seed, "membership.bind-address=127.0.0.1",
 					"membership.bind-port=0", "membership.quorum.size=2", "membership.tags.app=orders")
 			.applyTo(context);
-		context.register(Application.class, loader.loadClass("View"), loader.loadClass("Coordinator"),
-				loader.loadClass("BlockedAddresses"));
+		context.register(Application.class, loader.loadClass("Coordinator"), loader.loadClass("BlockedAddresses"));
 		context.refresh();
 		context.publishEvent(new ApplicationStartedEvent(new SpringApplication(), new String[0], context, null));
 		return context;
