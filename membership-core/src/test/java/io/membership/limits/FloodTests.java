@@ -47,6 +47,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * A stranger floods a member that has a small heap. The member must survive and keep its
  * real peers. {@code -Dmembership.flood.seconds} sets how long each flood lasts.
+ * <p>
+ * The floods of outsiders use UDP with a key, TCP with a key, and TLS. They send garbage,
+ * recorded traffic and unfinished exchanges, and then close, reset, fall silent or keep
+ * sending. The live heap must stay under half of the 128 MB, and a join and a large call
+ * must succeed afterward.
  */
 @Tag("ci")
 class FloodTests {

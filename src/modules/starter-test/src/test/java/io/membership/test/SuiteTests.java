@@ -46,6 +46,10 @@ class SuiteTests {
 			  join: ["${SEED}"]
 			  encryption.keys: ["${NEW_KEY}", "${OLD_KEY}"]
 			  rpc.address: ${RPC_ADDRESS}
+			  seeds.dns: orders.internal
+			  seeds.srv: orders.service.consul
+			  services.consul.url: http://127.0.0.1:8500
+			  services.consul.token: ${CONSUL_HTTP_TOKEN}
 			""";
 
 	@BeforeAll

@@ -40,7 +40,8 @@ class EndpointReferenceTests {
 
 	private static final Pattern TABLE = Pattern.compile("<!-- fields: (\\S+) -->\\s+((?:\\|.*\\R)+)");
 
-	private static final Pattern ROW = Pattern.compile("\\| `(\\S+)` \\| (\\w+) \\| \\S");
+	/** A row can describe several fields of the same type. */
+	private static final Pattern ROW = Pattern.compile("\\| `([^|]+)` \\| (\\w+) \\| \\S");
 
 	@Test
 	void everyFieldOfEveryResponseIsDocumentedAndEveryDocumentedFieldExists() throws IOException {
@@ -60,7 +61,11 @@ class EndpointReferenceTests {
 		Map<String, Map<String, String>> tables = new TreeMap<>();
 		for (Matcher table = TABLE.matcher(Files.readString(PAGE)); table.find();) {
 			Map<String, String> fields = new TreeMap<>();
-			ROW.matcher(table.group(2)).results().forEach((row) -> fields.put(row.group(1), row.group(2)));
+			for (Matcher row = ROW.matcher(table.group(2)); row.find();) {
+				for (String path : row.group(1).split("`, `")) {
+					fields.put(path, row.group(2));
+				}
+			}
 			tables.put(table.group(1), fields);
 		}
 		return tables;
