@@ -90,6 +90,9 @@ class MessageLoadTests {
 		NodeFaults receiver = this.world.member(3).faults();
 		receiver.slow(Duration.ofMillis(receiverMillisPerTask));
 		double capacity = load.measureCapacity(3000);
+		// Reopen the idle links. That takes three round trips, in which a publisher would
+		// wait for room, whereas this load does not.
+		load.offer(capacity / 2, 3);
 		load.assertRecovery(capacity, receiver::pause);
 		load.assertRecovery(capacity, receiver::stickBlocking);
 		if (receiverMillisPerTask == 0) {
