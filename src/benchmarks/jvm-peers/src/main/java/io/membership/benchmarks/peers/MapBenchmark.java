@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -28,6 +29,10 @@ public final class MapBenchmark {
 	private static final int WRITERS = Integer.getInteger("writers", 16);
 
 	private static final int TIMED_WRITES = 300;
+
+	private static final int WARM_UP_WRITES = 4000;
+
+	private static final long WARM_UP_PAUSE_NANOS = 300_000;
 
 	private static final int WARM_UP_ENTRIES = 100_000;
 
@@ -102,6 +107,11 @@ public final class MapBenchmark {
 	}
 
 	private Turn turn(int side, int entries) throws Exception {
+		if (side == 0) {
+			// Our maps share one size limit, and end only with their members.
+			runOnAll(Step.STOP, side, 0);
+			runOnAll(Step.START, side, 0);
+		}
 		runOnAll(Step.SETTLE, side, MapMember.MEMBERS);
 		runOnAll(Step.OPEN, side, ++this.mapNumber);
 		long emptyHeap = run(1, Step.HEAP, side, 0);
@@ -130,7 +140,12 @@ public final class MapBenchmark {
 
 	/** Returns the milliseconds from single writes until all listeners have them. */
 	private Percentiles timeWrites(int side) throws Exception {
-		// lets the events of the fill end
+		// the fill is batched, so it leaves the path of a single write uncompiled
+		for (int number = 0; number < WARM_UP_WRITES; number++) {
+			write(this.local.library(side), number % TIMED_WRITES);
+			LockSupport.parkNanos(WARM_UP_PAUSE_NANOS);
+		}
+		// lets the events of these writes end
 		TimeUnit.MILLISECONDS.sleep(500);
 		runOnAll(Step.LISTEN, side, 0);
 		double[] delays = new double[TIMED_WRITES];
