@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.membership.catalog.LocalServices;
+import io.membership.channel.internal.properties.MapsProperties;
 import io.membership.cluster.Cluster;
 import io.membership.repository.ConfigurationMetadata.Property;
 import org.junit.jupiter.api.BeforeAll;
@@ -77,7 +79,9 @@ class PropertySpellingTests {
 				.stream()
 				.<Class<?>>map(Object::getClass)
 				.filter((type) -> prefix(type).startsWith("membership"))
-				.toList();
+				.collect(Collectors.toCollection(ArrayList::new));
+			// This one is bound without becoming a bean.
+			propertyClasses.add(MapsProperties.class);
 		});
 	}
 

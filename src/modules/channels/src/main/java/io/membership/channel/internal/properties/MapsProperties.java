@@ -2,13 +2,13 @@ package io.membership.channel.internal.properties;
 
 import java.time.Duration;
 
+import io.membership.ConfigException;
+import io.membership.spring.internal.spi.PropertyValues;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.core.env.Environment;
-import org.springframework.util.Assert;
 
 /**
  * Settings of replicated maps.
@@ -21,14 +21,14 @@ import org.springframework.util.Assert;
 @ConfigurationProperties("membership.maps")
 public record MapsProperties(@Nullable String scope, @DefaultValue("24h") Duration tombstoneTimeout) {
 
-	public MapsProperties {
-		Assert.isTrue(tombstoneTimeout.compareTo(Duration.ofSeconds(1)) >= 0,
-				() -> "membership.maps.tombstone-timeout is " + tombstoneTimeout
-						+ ", but must be at least 1s. Set it to the longest partition that you expect, such as 1h");
-	}
-
+	/** Binds and validates the settings. */
 	public static MapsProperties of(Environment environment) {
-		return Binder.get(environment).bindOrCreate("membership.maps", MapsProperties.class);
+		MapsProperties properties = PropertyValues.bind(environment, "membership.maps", MapsProperties.class);
+		if (properties.tombstoneTimeout().compareTo(Duration.ofSeconds(1)) < 0) {
+			throw new ConfigException("maps.tombstone-timeout", properties.tombstoneTimeout() + " is less than 1s.",
+					"Set it to the longest partition that you expect, such as 1h.");
+		}
+		return properties;
 	}
 
 }

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.core.ResolvableType;
-import org.springframework.core.env.StandardEnvironment;
+import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -272,8 +272,18 @@ class ReplicatedMapTests {
 	}
 
 	@Test
+	void aTombstoneTimeoutWithoutAUnitOrOfZeroIsRejected() {
+		Map.of("24", "has no unit", "0s", "less than 1s").forEach((value, cause) -> {
+			MockEnvironment environment = new MockEnvironment().withProperty("membership.maps.tombstone-timeout",
+					value);
+			assertThatThrownBy(() -> MapsProperties.of(environment)).hasStackTraceContaining("maps.tombstone-timeout")
+				.hasStackTraceContaining(cause);
+		});
+	}
+
+	@Test
 	void byDefaultARemovedKeyDoesNotReturnAfterItsHolderWasReaped() {
-		this.tombstoneTimeout = MapsProperties.of(new StandardEnvironment()).tombstoneTimeout();
+		this.tombstoneTimeout = MapsProperties.of(new MockEnvironment()).tombstoneTimeout();
 		Node a = new Node("a", null);
 		Node b = new Node("b", a);
 		a.map.put("removed", "v");
