@@ -32,6 +32,7 @@ import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.util.Assert;
 
+import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -62,7 +63,8 @@ class InstanceResourcesTests {
 				assertThat(instance.getBean(Environment.class).getProperty(port)).isNotNull()
 					.isNotEqualTo(application.getEnvironment().getProperty(port));
 			}
-			assertThat(snapshot).exists().isNotEqualTo(folder.resolve("snapshot"));
+			assertThat(snapshot).isNotEqualTo(folder.resolve("snapshot"));
+			eventually(() -> assertThat(snapshot).exists());
 			assertThat(snapshot.resolveSibling("keyring")).exists();
 			assertThat(instance.getBean(DataSource.class)).isSameAs(application.getBean(DataSource.class));
 			assertThat(instance.getBean(Environment.class).getProperty("spring.sql.init.mode")).isEqualTo("never");

@@ -25,9 +25,12 @@ import io.membership.catalog.Maintenance;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceRegistration;
 import io.membership.channel.Channels;
+import io.membership.channel.ReplicatedMap;
+import io.membership.channel.ReplicatedMaps;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
+import io.membership.channel.autoconfigure.MembershipChannelsAutoConfiguration;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.PendingQuery;
 import io.membership.cluster.QueryListener;
@@ -177,6 +180,8 @@ class BlockingCallbackTests {
 			.open(StateChannelConfig.of("test"), mock(ReplicatedState.class));
 		check("StateChannel.flush", channel::flush);
 		check("StateChannel.catchUp", () -> channel.catchUp(LIMIT));
+		ReplicatedMap<String> map = this.context.getBean(ReplicatedMaps.class).create("test", String.class);
+		check("ReplicatedMap.flush", map::flush);
 		LocalServices services = this.context.getBean(LocalServices.class);
 		ServiceDefinition service = ServiceDefinition.of("web", 80);
 		String id = service.id();
@@ -275,7 +280,8 @@ class BlockingCallbackTests {
 
 	}
 
-	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, MembershipServicesAutoConfiguration.class })
+	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, MembershipChannelsAutoConfiguration.class,
+			MembershipServicesAutoConfiguration.class })
 	static class Application {
 
 		private final Set<String> notes = ConcurrentHashMap.newKeySet();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
+import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -71,8 +72,7 @@ class PageStateTests {
 			awaitText(page, "#health", "Members healthy");
 			page.evaluate("location.hash = 'timeline'");
 			awaitText(page, "main", "has been watching since");
-			awaitText(page, ".events", "shop-2 joined");
-			assertThat(texts(page, ".events .name")).containsExactly("shop-2", "shop-1");
+			eventually(() -> assertThat(texts(page, ".events .name")).containsExactly("shop-2", "shop-1"));
 		}
 	}
 
