@@ -66,6 +66,8 @@ class SmallHeapTests {
 
 	private static final String LARGE_CALLS = "membership.queries.stream-response-size-limit=19MB";
 
+	private static final String NO_WAIT = "membership.wait-for-join=0s";
+
 	private static final String MEMBERLIST = "membership.protocol=memberlist";
 
 	@RegisterExtension
@@ -106,9 +108,9 @@ class SmallHeapTests {
 			return;
 		}
 		int start = output.length();
-		if (way == Way.DENSE_STATE || way == Way.SPARSE_STATE) {
+		if (way == Way.DENSE_STATE || way == Way.SPARSE_STATE || way == Way.OWN_STATE) {
 			// Otherwise, the startup fails after a minute, as RollingRestartTests shows
-			this.advice.add("membership.wait-for-join=0s");
+			this.advice.add(NO_WAIT);
 		}
 		send(way, largerCount, largerBytes);
 		eventually(() -> assertThat(limitWarnings(output, start))
@@ -362,7 +364,7 @@ class SmallHeapTests {
 	private ConfigurableApplicationContext start(TestApplications applications, boolean small, String... properties) {
 		return applications.withProperties(this.security.toArray(String[]::new))
 			.withProperties("membership.limits.memory=" + (small ? "31MB" : "256MB"))
-			.withProperties(small ? this.advice.toArray(String[]::new) : new String[0])
+			.withProperties(this.advice.stream().filter((each) -> small || each.equals(NO_WAIT)).toArray(String[]::new))
 			.withProperties("membership.leave.timeout=100ms", "membership.transport.tcp-timeout=1m")
 			.start("m" + applications.running().size(), properties);
 	}
