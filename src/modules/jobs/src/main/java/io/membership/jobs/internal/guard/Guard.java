@@ -73,7 +73,8 @@ final class Guard implements MethodInterceptor {
 		Method method = targetMethodOf(invocation);
 		GuardedJob job = this.jobsByKey.get(keyOf(method));
 		if (job == null) {
-			logger.debug("{} does not run, because this member is not a candidate for '{}'", method, keyOf(method));
+			logger.debug("{} does not run, because this member is not a candidate for '{}'",
+					JobMethods.describe(method), keyOf(method));
 			return null;
 		}
 		TriggerInterceptor.Trigger trigger = TriggerInterceptor.triggerOf(invocation);
@@ -100,13 +101,13 @@ final class Guard implements MethodInterceptor {
 			Method method) {
 		Runnable end = (trigger != null) ? trigger.tryBeginRun() : tryBeginDirectCall(job, method);
 		if (end == null) {
-			logger.debug("{} of job '{}' does not run on this member", method, job.name());
+			logger.debug("{} of job '{}' does not run on this member", JobMethods.describe(method), job.name());
 		}
 		return end;
 	}
 
 	private static @Nullable Runnable tryBeginDirectCall(GuardedJob job, Method method) {
-		Call call = job.tryBeginCall(method.getDeclaringClass().getSimpleName() + "." + method.getName());
+		Call call = job.tryBeginCall(JobMethods.describe(method));
 		if (call == null) {
 			return null;
 		}
@@ -180,8 +181,8 @@ final class Guard implements MethodInterceptor {
 		TriggerInterceptor interceptor = new TriggerInterceptor(tasks, this.taskIndex, (invoked, schedules) -> {
 			Method method = AopUtils.getMostSpecificMethod(invoked, type);
 			boolean skip = JobMethods.annotationOf(method).skipIfMissed();
-			return new ScheduledRuns(getOrRegisterJob(method), bean + "." + method.getName(), skip, schedules,
-					schedulerClock());
+			return new ScheduledRuns(getOrRegisterJob(method), JobMethods.describe(method),
+					bean + "." + method.getName(), skip, schedules, schedulerClock());
 		});
 		this.triggerInterceptorsByBean.put(bean, interceptor);
 		return interceptor;

@@ -295,8 +295,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 					"is " + (lazy ? "lazy" : "disabled") + ", but shares '" + key + "' with a method that is not.",
 					"Give it a separate key.");
 		}
-		logger.info("{}.{} is not scheduled, so this instance does not run job '{}'",
-				method.getDeclaringClass().getSimpleName(), method.getName(), key);
+		logger.info("{} is not scheduled, so this instance does not run job '{}'", JobMethods.describe(method), key);
 	}
 
 	private boolean hasTask(Method method) {

@@ -33,6 +33,11 @@ final class JobMethods {
 		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).get(OnOwner.class).synthesize();
 	}
 
+	/** Returns the name of a method in log messages. */
+	static String describe(Method method) {
+		return method.getDeclaringClass().getSimpleName() + "." + method.getName();
+	}
+
 	static void validate(Method method, Class<?> type, @Nullable String initMethod, StringValueResolver resolver) {
 		Set<Scheduled> schedules = AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class);
 		if (schedules.isEmpty() || !schedules.stream().allMatch((schedule) -> repeats(schedule, resolver))) {

@@ -209,6 +209,23 @@ class GuardTests {
 	}
 
 	@Test
+	void anInstanceWithSchedulingOffLogsThatAtStartup(CapturedOutput output) {
+		start(Yearly.class);
+		assertThat(output).contains(" Yearly.run is not scheduled, so this instance does not run job 'billing'");
+	}
+
+	@Test
+	void aScheduledRunIsLoggedUnderItsClassButSharedUnderItsBean(CapturedOutput output) {
+		this.ownership.recordRun("billing/work.run/overdue", Instant.parse("2024-02-29T00:00:00Z"));
+		this.ownership.held = true;
+		this.context.registerBean("work", LeapDay.class);
+		start(Scheduling.class);
+		await("the late run").until(() -> !this.probe.events.isEmpty());
+		assertThat(output).contains(" LeapDay.run of job 'billing' runs late");
+		assertThat(this.ownership.lastRun("billing/work.run")).isPresent();
+	}
+
+	@Test
 	void aDisabledCronExpressionMakesNoCandidate() {
 		start(Scheduling.class, DisabledCron.class);
 		assertThat(candidacies()).isEmpty();

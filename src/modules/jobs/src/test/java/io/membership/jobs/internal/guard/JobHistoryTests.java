@@ -313,7 +313,8 @@ class JobHistoryTests {
 			String method = "version" + JobHistoryTests.this.version + ".run";
 			this.jobs.put(key,
 					new GuardedJob(key, new JobsRuntime(new LocalNode(this.member.cluster()), coordination)));
-			ScheduledRuns scheduled = new ScheduledRuns(this.jobs.get(key), method, false, List.of(schedule), this);
+			ScheduledRuns scheduled = new ScheduledRuns(this.jobs.get(key), method, method, false, List.of(schedule),
+					this);
 			if (schedule instanceof CronTask cron) {
 				scheduleTrigger(key, scheduled, CronExpression.parse(cron.getExpression()), instant());
 				pollLateRuns(key, scheduled, () -> coordination.lastRun(key + "/" + method).orElseThrow());

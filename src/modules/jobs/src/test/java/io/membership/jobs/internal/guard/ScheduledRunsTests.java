@@ -12,6 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
+import io.membership.jobs.QuorumState;
+import io.membership.jobs.QuorumStatus;
 import io.membership.jobs.internal.guard.GuardedJob.Outcome;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -56,7 +58,24 @@ class ScheduledRunsTests {
 		assertThat(member.job.runCount(Outcome.SKIPPED)).isZero();
 		assertThat(member.ownership.openRuns).hasValue(0);
 		assertThat(output).contains("waits until the owner of job 'billing' is known")
-			.contains("work.run of job 'billing' runs late");
+			.contains("Work.run of job 'billing' runs late");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "FORMING, 1, 2, because only 1 of the 2 members required for a quorum are reachable",
+			"PRESENT, 2, 3, because only 2 of the 3 members required for a quorum are reachable",
+			"LOST, 1, 3, because only 1 of the 3 members required for a quorum are reachable",
+			"LOST, 3, 2, because this member was paused or cut off from the cluster",
+			"LOST, 1, 1, because this member was paused or cut off from the cluster",
+			"FORMING, 0, 1, as is normal during startup or a failover",
+			"FORMING, 2, 2, as is normal during startup or a failover",
+			"PRESENT, 2, 2, as is normal during startup or a failover" })
+	void aTriggerThatFindsNoOwnerLogsTheReason(QuorumState state, int answering, int required, String reason,
+			CapturedOutput output) {
+		Member member = new Member(HOURLY, false);
+		member.ownership.quorumStatus = new QuorumStatus(state, answering, required);
+		assertThat(member.trigger("10:00:00")).isFalse();
+		assertThat(output).contains("waits until the owner of job 'billing' is known, " + reason);
 	}
 
 	@Test
@@ -192,7 +211,7 @@ class ScheduledRunsTests {
 		assertThat(member.catchUp("19:59:59")).isFalse();
 		assertThat(member.trigger("20:00:00")).isTrue();
 		assertThat(member.job.runCount(Outcome.SKIPPED)).isEqualTo(9);
-		assertThat(output).contains("Skipped 9 scheduled run(s) of work.run");
+		assertThat(output).contains("Skipped 9 scheduled run(s) of Work.run");
 	}
 
 	@Test
@@ -211,7 +230,7 @@ class ScheduledRunsTests {
 		member.trigger("10:00:00");
 		member.ownership.held = true;
 		member.catchUp("10:00:05");
-		assertThat(output).contains("Skipped 1 scheduled run(s) of work.run").doesNotContain("work.run waits");
+		assertThat(output).contains("Skipped 1 scheduled run(s) of Work.run").doesNotContain("Work.run waits");
 	}
 
 	@Test
@@ -246,7 +265,7 @@ class ScheduledRunsTests {
 		assertThat(old.trigger("10:00:00")).isTrue();
 		GuardedJob job = new GuardedJob("billing", old.ownership.runtime);
 		List<ScheduledRuns> renamed = IntStream.range(0, methods)
-			.mapToObj((i) -> new ScheduledRuns(job, "renamed.run" + i, false, List.of(HOURLY), old))
+			.mapToObj((i) -> new ScheduledRuns(job, "Renamed.run" + i, "renamed.run" + i, false, List.of(HOURLY), old))
 			.toList();
 		assertThat(old.finish(renamed.get(0).tryBeginRun())).isEqualTo(runs);
 	}
@@ -269,7 +288,7 @@ class ScheduledRunsTests {
 		assertThat(output).doesNotContain("No member has reported");
 		member.catchUp("10:01:01");
 		member.catchUp("10:02:00");
-		assertThat(output).containsOnlyOnce("No member has reported the run of work.run of job 'billing'");
+		assertThat(output).containsOnlyOnce("No member has reported the run of Work.run of job 'billing'");
 	}
 
 	@Test
@@ -317,7 +336,7 @@ class ScheduledRunsTests {
 
 		Member(Task schedule, boolean skip, Instant start) {
 			this.now = start;
-			this.runs = new ScheduledRuns(this.job, "work.run", skip, List.of(schedule), this);
+			this.runs = new ScheduledRuns(this.job, "Work.run", "work.run", skip, List.of(schedule), this);
 		}
 
 		boolean trigger(String time) {

@@ -44,7 +44,7 @@ public final class SimulatedScheduler extends Clock {
 		this.jobs.add(job);
 		CronTask task = new CronTask(() -> {
 		}, cron);
-		ScheduledRuns runs = new ScheduledRuns(job, "run", false, List.of(task), this);
+		ScheduledRuns runs = new ScheduledRuns(job, "run", "run", false, List.of(task), this);
 		scheduleTrigger(runs, CronExpression.parse(cron), onRun);
 		pollLateRuns(runs, () -> job.coordination().lastRun(key + "/run").orElseThrow(), onRun);
 	}

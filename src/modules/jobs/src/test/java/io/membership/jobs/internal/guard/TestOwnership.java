@@ -8,6 +8,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.membership.ClusterMember;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.Job;
+import io.membership.jobs.Quorum;
+import io.membership.jobs.QuorumState;
+import io.membership.jobs.QuorumStatus;
 import io.membership.jobs.internal.JobsRuntime;
 import io.membership.spring.internal.spi.LocalNode;
 
@@ -25,6 +28,8 @@ final class TestOwnership {
 
 	volatile boolean held;
 
+	volatile QuorumStatus quorumStatus = new QuorumStatus(QuorumState.PRESENT, 1, 1);
+
 	private final Map<String, Instant> history;
 
 	TestOwnership(String key, Map<String, Instant> history) {
@@ -37,7 +42,10 @@ final class TestOwnership {
 		given(job.key()).willReturn(key);
 		given(job.owner()).willAnswer((call) -> this.held ? Optional.of(self) : Optional.empty());
 		given(job.tryStart()).willAnswer((call) -> tryStart(run));
+		Quorum quorum = mock();
+		given(quorum.status()).willAnswer((call) -> this.quorumStatus);
 		Coordination coordination = this.runtime.coordination();
+		given(coordination.quorum()).willReturn(quorum);
 		given(coordination.job(any())).willReturn(job);
 		given(coordination.lastRun(any())).willAnswer((call) -> lastRun(call.getArgument(0)));
 		willAnswer((call) -> recordRun(call.getArgument(0), call.getArgument(1))).given(coordination)
