@@ -10,6 +10,10 @@ mutant 'a forgotten event keeps its share' LamportBufferTests#theEntriesStayWith
   LamportBuffer.java 'this.memory.adjustUsed(-slot.usedBytes);' ''
 mutant 'a state channel queues any number of calls' StateChannelTests#aSlowStateSlowsDownTheSenderAndAStuckOneCatchesUpLater \
   StateCalls.java 'MAX_PENDING_CALLS = 10_000' 'MAX_PENDING_CALLS = Integer.MAX_VALUE'
+mutant 'the parts of a segment ignore the memory limit' TopicFuzzTests#forgedPartsStayWithinTheMemoryBudgetAndExpire \
+  ReceiveStream.java '!tryReserve(number, partial)' 'false'
+mutant 'an incomplete segment keeps its bytes' TopicFuzzTests#forgedPartsStayWithinTheMemoryBudgetAndExpire \
+  ReceiveStream.java 'release(this.partialSegment);' ''
 mutant 'a rejected call keeps its bytes' QueryThreadsTests#aCallThatIsRejectedFromTheQueueNoLongerCountsAgainstTheMemoryLimit \
   QueryThreads.java 'this.completion.complete(false);' ''
 mutant 'handlers ignore the memory limit' QueryThreadsTests#aCallCountsAgainstTheMemoryLimitUntilItCompletes \

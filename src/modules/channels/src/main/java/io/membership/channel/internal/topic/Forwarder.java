@@ -8,7 +8,8 @@ import io.membership.internal.spi.Transfer;
 
 /**
  * Forwards packets between two members that cannot reach each other. It drops what
- * exceeds its memory, because the sender retransmits. Confined to the event loop.
+ * exceeds its memory or needs a link that the receiver lacks, because the sender
+ * retransmits. Confined to the event loop.
  */
 final class Forwarder {
 
@@ -27,10 +28,10 @@ final class Forwarder {
 		}
 		// A segment that has come on a link requests a status, and continues on a link.
 		boolean onLink = packet instanceof Data data && data.segment() != null && data.ackRequested();
-		if (!onLink || !next.hasLinks) {
+		if (!onLink || (!next.hasLinks && encoded.body().length <= this.peers.network.maxMessageBytes())) {
 			this.peers.network.send(next.address, encoded);
 		}
-		else if (this.queuedBytes < this.peers.memory.limit() / 10) {
+		else if (next.hasLinks && this.queuedBytes < this.peers.memory.limit() / 10) {
 			this.queuedBytes += SegmentBuffer.ENTRY_OVERHEAD_BYTES + encoded.body().length;
 			this.peers.network.sendOnLink(next.name, next.address, new Forwarded(encoded));
 		}

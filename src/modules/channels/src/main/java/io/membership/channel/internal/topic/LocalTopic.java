@@ -245,7 +245,7 @@ final class LocalTopic implements Topic {
 	private int segmentRoom() {
 		boolean links = !this.retaining && !this.peers.all().isEmpty();
 		for (Peer peer : this.peers.all()) {
-			links &= (peer.hasLinks && !peer.isLinkStuck(this.peers.now()))
+			links &= !peer.needsDatagrams(this.peers.now())
 					|| !(peer.status.isPresent() || this.failedAtNanosByPeer.containsKey(peer));
 		}
 		return Math.max(links ? TopicPacket.MAX_SEGMENT_BYTES : 0, this.peers.datagramRoom(this.name));

@@ -95,9 +95,10 @@ final class Peer {
 		return false;
 	}
 
-	/** Returns whether segments must reach the peer although TCP may be blocked. */
-	boolean isLinkStuck(long now) {
-		return this.linkStuckAtNanos != null && now - this.linkStuckAtNanos < STUCK_LINK_EXPIRY_NANOS;
+	/** Returns whether the peer has no links, or its link is stuck. */
+	boolean needsDatagrams(long now) {
+		return !this.hasLinks
+				|| (this.linkStuckAtNanos != null && now - this.linkStuckAtNanos < STUCK_LINK_EXPIRY_NANOS);
 	}
 
 	/** Returns the forwarder to use, or 0 for none. */

@@ -3,6 +3,7 @@ package io.membership.channel.internal.topic;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -62,12 +63,15 @@ final class ReceiveStream {
 	private final Deque<byte[]> undeliveredMessages = new ArrayDeque<>(1);
 
 	/** The segments that count toward {@link LocalTopic#overdraftBytes}. */
-	private final List<BufferedSegment> overdrawnSegments = new ArrayList<>();
+	private final List<HeldSegment> overdrawnSegments = new ArrayList<>();
 
 	private final Alarm alarm;
 
 	/** The segment of the undelivered messages, which keeps its memory until they go. */
 	private @Nullable BufferedSegment currentSegment;
+
+	/** The next segment in order, while its parts are arriving. */
+	private @Nullable PartialSegment partialSegment;
 
 	/** The position after the segments that were extracted or skipped. */
 	private Position position;
@@ -122,7 +126,9 @@ final class ReceiveStream {
 
 	void receive(Peer from, Data data) throws WireException {
 		Segment segment = data.segment();
-		Reassembler.Content content = (segment != null) ? Reassembler.parseSegment(segment.payload()) : null;
+		SegmentPart part = (segment != null) ? SegmentPart.parse(segment.payload()) : null;
+		Reassembler.Content content = (segment != null && part == null) ? Reassembler.parseSegment(segment.payload())
+				: null;
 		if (from != this.ackTarget && this.ackDueAtNanos != null) {
 			sendAck(false);
 		}
@@ -143,9 +149,14 @@ final class ReceiveStream {
 		if (from == this.sender || this.sender.status != MemberStatus.ALIVE) {
 			this.oldestAvailable = laterOf(this.oldestAvailable, range.firstAvailable());
 		}
-		if (segment != null && content != null) {
+		if (segment != null) {
 			long created = now - Math.min(segment.ageMillis(), Integer.MAX_VALUE) * 1_000_000;
-			bufferSegment(segment.number(), new BufferedSegment(segment.payload(), content, created));
+			if (content != null) {
+				bufferSegment(segment.number(), new BufferedSegment(segment.payload(), content, created));
+			}
+			else if (part != null) {
+				bufferPart(segment.number(), part, created);
+			}
 			acknowledgeNoLaterThan(now + TopicPacket.ACK_DELAY_NANOS);
 		}
 		boolean large = segment != null && segment.payload().length() > this.peers.network.maxMessageBytes();
@@ -171,20 +182,62 @@ final class ReceiveStream {
 		return this.firstStreamOfTopic && this.topicLookup.apply(this.id.topic()) != null;
 	}
 
+	private long nextSegmentInOrder() {
+		return Math.max(this.position.segment(), this.oldestAvailable.segment());
+	}
+
+	private void bufferPart(long number, SegmentPart part, long createdAtNanos) throws WireException {
+		if (number != nextSegmentInOrder() || this.bufferedSegments.containsKey(number)) {
+			return;
+		}
+		PartialSegment partial = this.partialSegment;
+		if (partial == null || partial.number != number || partial.length() != part.segmentLength()) {
+			discardPartialSegment();
+			partial = new PartialSegment(number, part.segmentLength());
+			if (!tryReserve(number, partial)) {
+				return;
+			}
+			this.partialSegment = partial;
+		}
+		partial.add(part);
+		if (partial.contiguousBytes() == part.segmentLength()) {
+			discardPartialSegment();
+			bufferSegment(number, new BufferedSegment(partial.payload(), Reassembler.parseSegment(partial.payload()),
+					createdAtNanos));
+		}
+	}
+
+	private void discardPartialSegment() {
+		if (this.partialSegment != null) {
+			release(this.partialSegment);
+			this.partialSegment = null;
+		}
+	}
+
 	private void bufferSegment(long number, BufferedSegment segment) {
-		long first = Math.max(this.position.segment(), this.oldestAvailable.segment());
-		if (number < this.position.segment() || number >= first + MAX_SEGMENTS_AHEAD
+		if (number < this.position.segment() || number >= nextSegmentInOrder() + MAX_SEGMENTS_AHEAD
 				|| this.bufferedSegments.size() >= 2 * MAX_SEGMENTS_AHEAD
 				|| this.bufferedSegments.containsKey(number)) {
 			return;
 		}
+		if (this.partialSegment != null && this.partialSegment.number == number) {
+			discardPartialSegment();
+		}
+		if (tryReserve(number, segment)) {
+			this.bufferedSegments.put(number, segment);
+		}
+	}
+
+	private boolean tryReserve(long number, HeldSegment segment) {
 		// The next segment in order may exceed the budget. Otherwise, other streams could
 		// block this one by filling the budget with out-of-order segments.
 		long excess = this.memory.used() + segment.estimatedBytes() - this.memory.limit();
-		if (excess <= 0 || (number == first && (excess <= this.memory.limit() || tryOverdraw(segment)))) {
-			this.bufferedSegments.put(number, segment);
+		if (excess <= 0
+				|| (number == nextSegmentInOrder() && (excess <= this.memory.limit() || tryOverdraw(segment)))) {
 			this.memory.adjustUsed(segment.estimatedBytes());
+			return true;
 		}
+		return false;
 	}
 
 	/**
@@ -193,9 +246,9 @@ final class ReceiveStream {
 	 * limit for each topic. Those that continue a large message are exempt, because the
 	 * others may be waiting for its memory.
 	 */
-	private boolean tryOverdraw(BufferedSegment segment) {
+	private boolean tryOverdraw(HeldSegment segment) {
 		LocalTopic topic = this.firstStreamOfTopic ? this.topicLookup.apply(this.id.topic()) : null;
-		int size = segment.payload().length();
+		int size = segment.length();
 		if (topic == null || (size > this.peers.network.maxMessageBytes() && size > this.reassembler.reservedBytes()
 				&& topic.overdraftBytes > this.memory.limit())) {
 			return false;
@@ -205,7 +258,7 @@ final class ReceiveStream {
 		return true;
 	}
 
-	private void release(BufferedSegment segment) {
+	private void release(HeldSegment segment) {
 		this.memory.adjustUsed(-segment.estimatedBytes());
 		if (this.overdrawnSegments.remove(segment)) {
 			Objects.requireNonNull(this.topicLookup.apply(this.id.topic())).overdraftBytes -= segment.estimatedBytes();
@@ -322,6 +375,9 @@ final class ReceiveStream {
 	}
 
 	private void discardSegmentsBefore(long number) {
+		if (this.partialSegment != null && this.partialSegment.number < number) {
+			discardPartialSegment();
+		}
 		this.bufferedSegments.entrySet().removeIf((entry) -> {
 			boolean old = entry.getKey() < number;
 			if (old) {
@@ -340,7 +396,7 @@ final class ReceiveStream {
 
 	private boolean isCaughtUp() {
 		return this.position.segment() >= this.knownEnd.segment() && this.undeliveredMessages.isEmpty()
-				&& this.bufferedSegments.isEmpty() && this.reassembler.isIdle();
+				&& this.bufferedSegments.isEmpty() && this.partialSegment == null && this.reassembler.isIdle();
 	}
 
 	/** Returns a number that grows with each delivered message and segment. */
@@ -366,17 +422,82 @@ final class ReceiveStream {
 			received |= (number - next < Long.SIZE) ? 1L << (number - next) : 0;
 		}
 		long delivered = Math.max(0, this.position.messagesBefore() - this.undeliveredMessages.size());
+		int partialBytes = (this.partialSegment != null && this.partialSegment.number == next)
+				? this.partialSegment.contiguousBytes() : 0;
 		this.peers.send(new Status(this.peers.routeTo(this.ackTarget, this.ackForwarderId), this.id, heartbeatRequested,
-				this.timestampToEcho, next, received, delivered));
+				this.timestampToEcho, next, received, delivered, partialBytes));
 	}
 
 	private static Position laterOf(Position one, Position other) {
 		return (other.segment() > one.segment()) ? other : one;
 	}
 
-	private record BufferedSegment(Payload payload, Reassembler.Content content, long createdAtNanos) {
+	/** A segment that counts against the memory budget. */
+	private interface HeldSegment {
 
-		int estimatedBytes() {
+		int length();
+
+		int estimatedBytes();
+
+	}
+
+	/** A segment whose parts may arrive in any order, and more than once. */
+	private static final class PartialSegment implements HeldSegment {
+
+		final long number;
+
+		private final int length;
+
+		private final BitSet arrivedBytes = new BitSet();
+
+		/** Allocated with the first part, so that a refused segment costs nothing. */
+		private byte[] content = new byte[0];
+
+		PartialSegment(long number, int length) {
+			this.number = number;
+			this.length = length;
+		}
+
+		void add(SegmentPart part) {
+			if (this.content.length == 0) {
+				this.content = new byte[this.length];
+			}
+			Payload bytes = part.bytes();
+			System.arraycopy(bytes.array(), bytes.offset(), this.content, part.offset(), bytes.length());
+			this.arrivedBytes.set(part.offset(), part.offset() + bytes.length());
+		}
+
+		int contiguousBytes() {
+			return this.arrivedBytes.nextClearBit(0);
+		}
+
+		Payload payload() {
+			return new Payload(this.content, 0);
+		}
+
+		@Override
+		public int length() {
+			return this.length;
+		}
+
+		/** Includes the memory that the segment will need once it is parsed. */
+		@Override
+		public int estimatedBytes() {
+			return SegmentBuffer.ENTRY_OVERHEAD_BYTES + 2 * this.length;
+		}
+
+	}
+
+	private record BufferedSegment(Payload payload, Reassembler.Content content,
+			long createdAtNanos) implements HeldSegment {
+
+		@Override
+		public int length() {
+			return this.payload.length();
+		}
+
+		@Override
+		public int estimatedBytes() {
 			return SegmentBuffer.ENTRY_OVERHEAD_BYTES + this.payload.array().length + this.payload.length()
 					+ 24 * this.content.startedMessageCount();
 		}

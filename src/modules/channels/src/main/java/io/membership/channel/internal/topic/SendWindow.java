@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
  * travels in a datagram if it fits, and otherwise on the link. When the receiver makes no
  * progress, a probe asks for its status. Except for a single datagram, what is missing is
  * retransmitted on the link, which leaves loss recovery and congestion control to TCP.
- * While the link is stuck, it is also retransmitted in datagrams. After an unanswered
- * probe, the next ones also go through a third member, as SWIM's pings do.
+ * While the link is stuck, it is also retransmitted in datagrams, a large segment in
+ * {@linkplain SegmentPart parts}. After an unanswered probe, the next ones also go
+ * through a third member, as SWIM's pings do.
  * <p>
  * Only the first status that echoes a probe causes retransmissions, so a replayed status
  * causes none. Confined to the event loop.
@@ -91,6 +92,12 @@ final class SendWindow {
 	private long nextToSend;
 
 	private long acknowledgedMessages;
+
+	/** How much of the first unacknowledged segment has arrived in parts. */
+	private int acknowledgedBytes;
+
+	/** Whether the receiver is presumed to be of a version that discards parts. */
+	private boolean discardsParts;
 
 	private long latestEchoedTimestamp;
 
@@ -183,14 +190,19 @@ final class SendWindow {
 		long position = Math.min(status.nextSegment(), this.stream.buffer.end().segment());
 		if (position > this.firstUnacknowledged || status.deliveredMessages() > this.acknowledgedMessages) {
 			resetTimeouts(now);
+			this.acknowledgedBytes = 0;
 			this.acknowledgedMessages = Math.max(this.acknowledgedMessages, status.deliveredMessages());
 			this.firstUnacknowledged = Math.max(this.firstUnacknowledged, position);
 			this.nextToSend = Math.max(this.nextToSend, position);
 			this.transfers.keySet().removeIf((segment) -> segment < position);
 		}
+		if (status.nextSegment() == this.firstUnacknowledged && status.partialBytes() > this.acknowledgedBytes) {
+			resetTimeouts(now);
+			this.acknowledgedBytes = status.partialBytes();
+		}
 		if (fresh && status.echoedTimestamp() > this.timestampBeforeProbe) {
 			if (status.nextSegment() == this.firstUnacknowledged && isAvailable(this.firstUnacknowledged)) {
-				retransmitMissing(status.selectiveAckBits(), now);
+				retransmitMissing(status, now);
 			}
 			this.probedUntil = 0;
 		}
@@ -227,23 +239,26 @@ final class SendWindow {
 		return packets;
 	}
 
-	private void retransmitMissing(long receivedBits, long now) {
+	private void retransmitMissing(Status status, long now) {
+		long receivedBits = status.selectiveAckBits();
 		// A receiver that holds the first segment waits for its listener, and has dropped
 		// later ones for lack of memory. It would drop them again.
 		if ((receivedBits & 1) != 0 || this.probedUntil <= this.firstUnacknowledged) {
 			return;
 		}
-		if (!this.peer.hasLinks && isStalled(now) && !fitsDatagram(this.firstUnacknowledged)) {
-			// The segment was cut before this receiver was known, and the network drops
-			// IP fragments. Let the receiver report the loss and move on.
-			this.startPosition = this.stream.buffer.positionOf(this.firstUnacknowledged + 1);
-			return;
-		}
 		if (this.missingSinceNanos == null) {
 			this.missingSinceNanos = now;
 		}
-		else if (this.peer.hasLinks
-				&& now - this.missingSinceNanos >= STUCK_LINK_NANOS + 4 * this.peer.responseTimeNanos) {
+		long missingNanos = now - this.missingSinceNanos;
+		if (!this.peer.hasLinks && !fitsDatagram(this.firstUnacknowledged)
+				&& (this.discardsParts || missingNanos >= BUSY_RECEIVER_STALL_NANOS)) {
+			// The segment was cut before this receiver was known, and has no way to reach
+			// it. Let the receiver report the loss and move on.
+			this.discardsParts = true;
+			this.startPosition = this.stream.buffer.positionOf(this.firstUnacknowledged + 1);
+			return;
+		}
+		if (this.peer.hasLinks && missingNanos >= STUCK_LINK_NANOS + 4 * this.peer.responseTimeNanos) {
 			this.peer.linkStuckAtNanos = now;
 		}
 		long forwarder = this.peer.currentForwarder(now);
@@ -261,14 +276,29 @@ final class SendWindow {
 				retransmit(number, false, forwarder);
 			}
 			else if ((receivedBits >>> i & 1) == 0) {
-				if (!inTransit) {
+				if (!inTransit && this.peer.hasLinks) {
 					retransmit(number, true, via);
 				}
-				// A large segment needs IP fragments, so send one at a time.
-				if (this.peer.isLinkStuck(now) && (i == 0 || fitsDatagram(number))) {
+				if (this.peer.needsDatagrams(now) && fitsDatagram(number)) {
 					retransmit(number, false, forwarder);
 				}
+				else if (this.peer.needsDatagrams(now) && i == 0) {
+					retransmitInParts(status.partialBytes(), forwarder);
+				}
 			}
+		}
+	}
+
+	/**
+	 * Sends the rest of the first unacknowledged segment, which is the only one that the
+	 * receiver reassembles. Starting at its first gap ensures progress on a path that
+	 * drops the end of each burst.
+	 */
+	private void retransmitInParts(int from, long via) {
+		this.peers.metrics.add(TopicMetrics.Counter.RETRANSMITS, 1);
+		Segment whole = segment(this.firstUnacknowledged);
+		for (Payload part : SegmentPart.split(whole.payload(), from, this.peers.datagramRoom(this.stream.id.topic()))) {
+			this.peers.send(packet(new Segment(whole.number(), whole.ageMillis(), part), false, via));
 		}
 	}
 
@@ -337,16 +367,17 @@ final class SendWindow {
 		return this.stream.buffer.get(number).payload().length() <= this.peers.datagramRoom(this.stream.id.topic());
 	}
 
+	/** Sends a whole segment, unless it needs a link and the route has none. */
 	private void sendSegment(long number, boolean preferLink, boolean ackRequested, long via) {
 		Peer next = this.peers.nextHop(this.peers.routeTo(this.peer, via));
-		if (preferLink && next != null && next.hasLinks) {
+		if (preferLink && next != null && next.hasLinks && this.peer.hasLinks) {
 			SegmentTransfer transfer = new SegmentTransfer(number, via);
 			this.transfers.put(number, transfer);
 			this.peers.network.sendOnLink(next.name, next.address, transfer);
 		}
-		else {
+		else if (fitsDatagram(number)) {
 			// A forwarder passes a segment that requests a status to its link.
-			boolean datagramOnly = via != 0 && this.peer.isLinkStuck(this.peers.now());
+			boolean datagramOnly = via != 0 && this.peer.needsDatagrams(this.peers.now());
 			this.peers.send(packet(segment(number), ackRequested && !datagramOnly, via));
 		}
 	}

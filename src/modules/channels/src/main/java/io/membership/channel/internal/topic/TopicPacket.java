@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A packet of a topic. {@code protocol.md} lists the bytes.
  * <p>
  * A stream holds the messages that one run of a member sends on one topic. It is cut into
- * segments, each of which travels in one datagram or one frame of a link. Segments and
- * messages are numbered from 0.
+ * segments, each of which travels in one datagram, in one frame of a link, or in
+ * {@linkplain SegmentPart parts}. Segments and messages are numbered from 0.
  */
 sealed interface TopicPacket {
 
@@ -25,7 +25,7 @@ sealed interface TopicPacket {
 	/** Maximum size of a data packet without its topic name and payload, in bytes. */
 	int MAX_HEADER_BYTES = 128;
 
-	/** Maximum payload of a segment. With its headers, it is still a valid datagram. */
+	/** Maximum payload of a segment that is cut for links. */
 	int MAX_SEGMENT_BYTES = 60_000;
 
 	/** Upper bound of all counts and times, which prevents overflow. */
@@ -45,7 +45,7 @@ sealed interface TopicPacket {
 		boolean reply = (in.u8() & 1) != 0;
 		if (message.kind() == ExtensionMessage.Kind.STATUS) {
 			return new Status(route, stream, reply, readBoundedNumber(in), readBoundedNumber(in), in.varint(),
-					readBoundedNumber(in));
+					readBoundedNumber(in), in.isAtEnd() ? 0 : in.boundedVarint(SegmentPart.MAX_SEGMENT_LENGTH));
 		}
 		long stamp = readBoundedNumber(in);
 		Range range = new Range(readBoundedNumber(in), readPosition(in), readBoundedNumber(in), readPosition(in));
@@ -127,7 +127,8 @@ sealed interface TopicPacket {
 	 *
 	 * @param number its number in the stream
 	 * @param ageMillis the time since its oldest message was queued
-	 * @param payload messages and fragments, as {@link SendQueue} writes them
+	 * @param payload messages and fragments, as {@link SendQueue} writes them, or a
+	 * {@link SegmentPart}
 	 */
 	record Segment(long number, long ageMillis, Payload payload) {
 	}
@@ -177,18 +178,22 @@ sealed interface TopicPacket {
 	 * arrived
 	 * @param deliveredMessages the number of messages delivered or skipped, which shows
 	 * the progress of a slow listener within a segment
+	 * @param partialBytes how much of segment {@code nextSegment} has arrived in parts,
+	 * up to the first gap
 	 */
 	record Status(Route route, StreamId stream, boolean heartbeatRequested, long echoedTimestamp, long nextSegment,
-			long selectiveAckBits, long deliveredMessages) implements TopicPacket {
+			long selectiveAckBits, long deliveredMessages, int partialBytes) implements TopicPacket {
 
 		@Override
 		public ExtensionMessage encode() {
-			return new ExtensionMessage(ExtensionMessage.Kind.STATUS,
-					writeHeader(this.route, this.stream, this.heartbeatRequested).varint(this.echoedTimestamp)
-						.varint(this.nextSegment)
-						.varint(this.selectiveAckBits)
-						.varint(this.deliveredMessages)
-						.toByteArray());
+			ByteWriter out = writeHeader(this.route, this.stream, this.heartbeatRequested).varint(this.echoedTimestamp)
+				.varint(this.nextSegment)
+				.varint(this.selectiveAckBits)
+				.varint(this.deliveredMessages);
+			if (this.partialBytes > 0) {
+				out.varint(this.partialBytes);
+			}
+			return new ExtensionMessage(ExtensionMessage.Kind.STATUS, out.toByteArray());
 		}
 
 	}

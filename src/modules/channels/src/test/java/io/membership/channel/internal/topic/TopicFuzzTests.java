@@ -51,6 +51,9 @@ class TopicFuzzTests {
 	private static final List<Long> NUMBERS = List.of(0L, 0L, 0L, 1L, 1L, 2L, 3L, 7L, 63L, 64L, 65L, 1000L, 1L << 31,
 			TopicPacket.MAX_NUMBER - 1, TopicPacket.MAX_NUMBER);
 
+	private static final List<Integer> LENGTHS = List.of(0, 0, 2, 4, 4, 6, 5000, SegmentPart.MAX_SEGMENT_LENGTH,
+			Integer.MAX_VALUE);
+
 	@Property(tries = 200)
 	void aHostThatDoesNotKnowTheNonceCannotHarmAStream(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
@@ -117,16 +120,32 @@ class TopicFuzzTests {
 		world.settle();
 	}
 
+	@Test
+	void forgedPartsStayWithinTheMemoryBudgetAndExpire() {
+		World world = new World();
+		world.sendReal(2);
+		byte[] part = new ByteWriter().varint(SegmentPart.MAX_SEGMENT_LENGTH).varint(0).u8(0).toByteArray();
+		for (int nonce = 0; nonce < 1280; nonce++) {
+			world.forgeSegment(TOPIC, nonce, part);
+		}
+		MemoryBudget.Share share = world.nodes.get(1).memory.share(MemoryBudget.Use.TOPIC_REORDER);
+		assertThat(share.used()).isBetween(share.limit(), 2 * share.limit());
+		world.sendReal(5000);
+		world.settle();
+		world.assertRealMessagesArrived();
+	}
+
 	private static ExtensionMessage forge(Draw draw, World world, StreamId stream) {
 		Route route = new Route(world.anyId(draw), world.anyId(draw), draw.bool() ? world.anyId(draw) : 0);
 		if (draw.between(0, 3) == 3) {
-			return new Status(route, stream, draw.bool(), number(draw), number(draw), draw.u64(), number(draw))
+			return new Status(route, stream, draw.bool(), number(draw), number(draw), draw.u64(), number(draw),
+					draw.oneOf(LENGTHS))
 				.encode();
 		}
 		Range range = new Range(number(draw), position(draw), number(draw), position(draw));
 		return new Data(route, stream, draw.bool(), number(draw), range,
 				draw.orNull(() -> new Segment(draw.bool() ? range.firstAvailable().segment() : number(draw),
-						number(draw), new Payload(payload(draw), 0))))
+						number(draw), new Payload(draw.bool() ? payload(draw) : part(draw), 0))))
 			.encode();
 	}
 
@@ -137,6 +156,13 @@ class TopicFuzzTests {
 			out.varint(draw.oneOf(List.of(1, 4, 100_000, Topic.MAX_MESSAGE_BYTES, Integer.MAX_VALUE)));
 		}
 		return out.toByteArray();
+	}
+
+	private static byte[] part(Draw draw) {
+		return new ByteWriter().varint(draw.oneOf(LENGTHS))
+			.varint(draw.oneOf(LENGTHS))
+			.raw(draw.oneOf(List.of(new byte[0], new byte[2], new byte[] { 9, 9 })))
+			.toByteArray();
 	}
 
 	private static Position position(Draw draw) {

@@ -16,6 +16,7 @@ import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.Transfer;
+import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.internal.InternalSimulation;
@@ -38,7 +39,8 @@ class TopicLinkTests {
 
 	private NodeRuntime runtime;
 
-	private int largestDeliveredDatagram = DATAGRAM_BYTES;
+	/** The number of datagrams that a member can receive in a millisecond. */
+	private int burstLimit = Integer.MAX_VALUE;
 
 	private BiPredicate<Node, Node> tcpBlocked = (from, to) -> false;
 
@@ -81,17 +83,46 @@ class TopicLinkTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void aMemberWithoutLinksThatIsFoundLateGetsLargeSegmentsInIpFragmentsOrReportsThem(boolean fragmentsPass) {
-		this.largestDeliveredDatagram = fragmentsPass ? 65_507 : DATAGRAM_BYTES;
+	void aMemberWithoutLinksThatIsFoundLateGetsLargeSegmentsInPartsOrReportsThem(boolean acceptsParts) {
 		Node old = new Node(false);
+		old.acceptsParts = acceptsParts;
 		Node sender = new Node(true);
 		sender.sees(new Node(true).meet(sender), MemberStatus.FAILED);
-		sender.send(1, 100_000);
+		sender.send(1, 300_000);
 		old.meet(sender);
 		sender.send(1, 10);
-		run(20);
-		assertThat(old.received).isEqualTo(fragmentsPass ? 2 : 1);
+		run(10);
+		assertThat(old.received).isEqualTo(acceptsParts ? 2 : 1);
 		assertThat(old.lost).isEqualTo(2 - old.received);
+	}
+
+	@Test
+	void partsArriveOnAPathThatDropsTheEndOfEachBurst() {
+		Node sender = new Node(true);
+		Node receiver = new Node(true).meet(sender);
+		this.tcpBlocked = (from, to) -> true;
+		this.burstLimit = 5;
+		sender.send(3, 100_000);
+		run(5);
+		assertThat(receiver.received).isEqualTo(3);
+	}
+
+	@Test
+	void thePartsOfManySendersStayWithinTheMemoryBudgetAndAllArrive() {
+		Node receiver = new Node(true);
+		this.tcpBlocked = (from, to) -> true;
+		receiver.ready = false;
+		for (int i = 0; i < 50; i++) {
+			Node sender = new Node(true).meet(receiver);
+			this.runtime.execute(() -> sender.topic.send(new byte[50_000], null));
+		}
+		run(3);
+		MemoryBudget.Share share = receiver.memory.share(MemoryBudget.Use.TOPIC_REORDER);
+		assertThat(share.used()).isBetween(share.limit(), 4 * share.limit());
+		receiver.ready = true;
+		run(5);
+		assertThat(receiver.received).isEqualTo(50);
+		assertThat(share.used()).isZero();
 	}
 
 	@Test
@@ -165,6 +196,10 @@ class TopicLinkTests {
 
 		private boolean ready = true;
 
+		private boolean acceptsParts = true;
+
+		private int datagramsInFlight;
+
 		private int received;
 
 		private long lost;
@@ -203,8 +238,25 @@ class TopicLinkTests {
 
 		@Override
 		public void send(InetSocketAddress to, ExtensionMessage message) {
-			if (message.body().length <= TopicLinkTests.this.largestDeliveredDatagram) {
-				TopicLinkTests.this.runtime.schedule(1_000_000, () -> deliver(to, message));
+			assertThat(message.body().length).isLessThanOrEqualTo(DATAGRAM_BYTES);
+			Node target = TopicLinkTests.this.nodes.get(to.getPort());
+			if (target.datagramsInFlight < TopicLinkTests.this.burstLimit
+					&& (target.acceptsParts || !isPart(message))) {
+				target.datagramsInFlight++;
+				TopicLinkTests.this.runtime.schedule(1_000_000, () -> {
+					target.datagramsInFlight--;
+					deliver(to, message);
+				});
+			}
+		}
+
+		private boolean isPart(ExtensionMessage message) {
+			try {
+				return TopicPacket.decode(message) instanceof TopicPacket.Data data && data.segment() != null
+						&& SegmentPart.parse(data.segment().payload()) != null;
+			}
+			catch (WireException ex) {
+				throw new AssertionError(ex);
 			}
 		}
 

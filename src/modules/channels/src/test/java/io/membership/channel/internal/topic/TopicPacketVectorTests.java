@@ -49,7 +49,12 @@ class TopicPacketVectorTests {
 				arguments("heartbeat",
 						new Data(new Route(C, B, 0), new StreamId(A, "_members", 7), false, 1_000_000, range, null)),
 				arguments("status",
-						new Status(new Route(B, A, C), stream, true, 1_000_000, 6, Long.MIN_VALUE | 6, 150)));
+						new Status(new Route(B, A, C), stream, true, 1_000_000, 6, Long.MIN_VALUE | 6, 150, 0)),
+				arguments("part",
+						new Data(new Route(A, B, 0), stream, false, 1_000_000, range,
+								new Segment(8, 12, SegmentPart.split(new Payload(PAYLOAD, 0), 4, 10).get(0)))),
+				arguments("status-of-parts",
+						new Status(new Route(B, A, C), stream, true, 1_000_000, 6, Long.MIN_VALUE | 6, 150, 300)));
 	}
 
 	@ParameterizedTest

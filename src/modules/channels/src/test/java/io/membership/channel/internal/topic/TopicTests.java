@@ -28,6 +28,7 @@ import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.Tags;
 import io.membership.simulation.LinkConditions;
+import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
@@ -41,6 +42,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The properties of the broadcast layer, observed through a topic in virtual time. */
 class TopicTests {
+
+	/** Blocks TCP, and drops what needs IP fragments on Ethernet. */
+	private static final LinkConditions ONLY_SMALL_DATAGRAMS = LinkConditions.GOOD.withStreamsBlocked()
+		.withMaxDatagramBytes(1472);
 
 	private SimulatedCluster cluster;
 
@@ -439,6 +444,46 @@ class TopicTests {
 		assertEverythingArrived();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "all, false, 0, 0", "all, false, 0.1, 0", "all, true, 0, 0", "one, false, 0, 0", "one, true, 0.05, 0",
+			"all, false, 0, 200", "one, false, 0, 200" })
+	void aBacklogArrivesWithoutTcpAndIpFragments(String receivers, boolean cut, double loss, int deliveredBefore) {
+		start(3, 1, 16 << 20);
+		Network network = this.cluster.simulation().network();
+		List<Integer> sizes = new ArrayList<>();
+		network.observe((from, to, packet, outcome) -> sizes.add(packet.length));
+		get(2).pace = Duration.ofMillis((deliveredBefore > 0) ? 1 : 0);
+		get(0).send(1500, 1000);
+		while (get(2).from(0).size() < deliveredBefore) {
+			this.cluster.advance(Duration.ofMillis(1));
+		}
+		LinkConditions conditions = ONLY_SMALL_DATAGRAMS.withLoss(loss).withDuplication(loss);
+		if (receivers.equals("all")) {
+			network.conditions(conditions);
+		}
+		else {
+			network.inbound(get(2).member.address(), conditions);
+		}
+		if (cut) {
+			network.cut(get(0).member.address(), get(2).member.address());
+		}
+		awaitFlush(Duration.ofSeconds(20));
+		assertEverythingArrived();
+		assertThat(Collections.max(sizes)).isLessThanOrEqualTo(1200);
+	}
+
+	@Test
+	void aCrashedSendersLargeSegmentsAreRelayedWithoutTcpAndIpFragments() {
+		start(3, 1, 0);
+		this.cluster.simulation().network().inbound(get(2).member.address(), ONLY_SMALL_DATAGRAMS);
+		get(0).send(3, 100_000);
+		this.cluster.awaitAsserted(() -> assertThat(get(1).from(0)).hasSize(3), Duration.ofMillis(500));
+		get(0).member.crash();
+		assertThat(get(2).from(0)).isEmpty();
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertEverythingArrived();
+	}
+
 	@Test
 	void segmentsFitIntoDatagramsOnlyWhileTcpIsBlocked() {
 		start(2, 1, 0);
@@ -459,11 +504,11 @@ class TopicTests {
 	}
 
 	@Test
-	void theWarningNamesTcpIfLinksAndIpFragmentsAreBlocked() {
+	void theWarningNamesTcpIfLinksAndFullDatagramsAreBlocked() {
 		start(2, 1, 0);
 		this.cluster.simulation()
 			.network()
-			.conditions(LinkConditions.GOOD.withStreamsBlocked().withMaxDatagramBytes(1472));
+			.conditions(LinkConditions.GOOD.withStreamsBlocked().withMaxDatagramBytes(600));
 		try (RecordedLog log = new RecordedLog(SendWindow.class.getName())) {
 			get(0).send(1, 3000);
 			this.cluster.advance(Duration.ofMinutes(1));
