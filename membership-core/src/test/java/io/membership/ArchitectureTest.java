@@ -34,26 +34,20 @@ import io.membership.internal.spi.ArrivalSteps;
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
 import io.membership.internal.spi.Capabilities;
-import io.membership.internal.spi.ChannelSupport;
 import io.membership.internal.spi.CompositeSeedProvider;
 import io.membership.internal.spi.Coordinate;
-import io.membership.internal.spi.Exposure;
 import io.membership.internal.spi.ExtensionHandler;
 import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.ExtensionMessage;
-import io.membership.internal.spi.GossipDrop;
-import io.membership.internal.spi.InterfaceAddresses;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.InternalMembership;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.MessageTooLargeException;
 import io.membership.internal.spi.ProtocolExtension;
-import io.membership.internal.spi.RegexCost;
 import io.membership.internal.spi.SafeText;
 import io.membership.internal.spi.Secrets;
 import io.membership.internal.spi.SettingRules;
-import io.membership.internal.spi.TraceParent;
 import io.membership.internal.spi.Transfer;
 import io.membership.internal.spi.ViewReport;
 import io.membership.internal.spi.WireDrop;
@@ -87,8 +81,7 @@ class ArchitectureTest {
 
 	private static final DescribedPredicate<JavaClass> SHARED = resideInAnyPackage("io.membership",
 			"io.membership.internal")
-		.or(belongToAnyOf(InterfaceAddresses.class, MemberDetails.class, RegexCost.class, SafeText.class, Secrets.class,
-				SettingRules.class));
+		.or(belongToAnyOf(MemberDetails.class, SafeText.class, Secrets.class, SettingRules.class));
 
 	private static final DescribedPredicate<JavaClass> WIRE = resideInAnyPackage("io.membership.internal.wire..",
 			"io.membership.internal.spi.msgpack")
@@ -96,13 +89,12 @@ class ArchitectureTest {
 				WireException.class));
 
 	private static final DescribedPredicate<JavaClass> GOSSIP = resideInAPackage("io.membership.gossip..")
-		.or(belongToAnyOf(ArrivalException.class, ArrivalSteps.class, Capabilities.class, ChannelSupport.class,
-				CompositeSeedProvider.class, Exposure.class, ExtensionHandler.class, ExtensionHost.class,
-				GossipDrop.class, InternalMemberlist.class, InternalMembership.class, ProtocolExtension.class,
-				Transfer.class));
+		.or(belongToAnyOf(ArrivalException.class, ArrivalSteps.class, Capabilities.class, CompositeSeedProvider.class,
+				ExtensionHandler.class, ExtensionHost.class, InternalMemberlist.class, InternalMembership.class,
+				ProtocolExtension.class, Transfer.class));
 
 	private static final DescribedPredicate<JavaClass> CLUSTER_SEAM = belongToAnyOf(InternalCluster.class,
-			MessageTooLargeException.class, TraceParent.class, ViewReport.class);
+			MessageTooLargeException.class, ViewReport.class);
 
 	private static final DescribedPredicate<JavaClass> CLUSTER = resideInAPackage("io.membership.cluster..")
 		.or(CLUSTER_SEAM)

@@ -13,7 +13,7 @@ import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.gossip.SentMessages;
-import io.membership.internal.spi.GossipDrop;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.wire.SerfMessage;

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.gossip.SentMessages;
-import io.membership.internal.spi.GossipDrop;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;

@@ -10,11 +10,11 @@ import java.util.function.Predicate;
 
 import io.membership.Keyring;
 import io.membership.MemberStatus;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.Message;

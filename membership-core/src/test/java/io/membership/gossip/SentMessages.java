@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.membership.Keyring;
-import io.membership.internal.spi.DropReason;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.Message;

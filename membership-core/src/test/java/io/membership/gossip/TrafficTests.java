@@ -12,12 +12,12 @@ import java.util.zip.CRC32;
 
 import io.membership.Keyring;
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.gossip.internal.node.DefaultMemberlist;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.TransportDrop;
-import io.membership.internal.spi.DropReason;
-import io.membership.internal.spi.GossipDrop;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.WireDrop;
 import io.membership.internal.wire.Message;

@@ -31,8 +31,9 @@ class StarterArchitectureTests {
 			// All packages use the seam, which is implemented with the help of these
 			// classes.
 			.ignoreDependency(resideInAPackage("..spring.internal.spi"),
-					nameMatching(".*\\.(AddressProperty|AsyncResult|HandlerTypes|MembershipJoinException"
-							+ "|MembershipProperties|PropertyBindHandler|Setting)"))
+					nameMatching(".*\\.(AddressProperty|AsyncResult|BadRequestException|ClusterNameTag"
+							+ "|HandlerLoggingScope|HandlerTypes|MembershipProperties|PropertyBindHandler|Setting"
+							+ "|StartupWait|SuspendingFunctions)(\\$.*)?"))
 			.check(classes);
 		noClasses().that()
 			.resideOutsideOfPackages("io.membership.spring.autoconfigure..",
@@ -59,8 +60,7 @@ class StarterArchitectureTests {
 			.resideInAnyPackage("io.membership.spring.event..", "io.membership.spring.internal.[context|event|handler]",
 					"io.membership.spring.internal.[lifecycle|spi]", "io.membership.spring.autoconfigure")
 			.and()
-			.haveNameNotMatching(
-					".*\\.spi\\.(Meter\\w+|ClusterNameTag|BadRequestException|EndpointResponses|ErrorDescriptor)")
+			.haveNameNotMatching(".*\\.spi\\.(Meter\\w+|EndpointOperations|ErrorDescriptor)")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("io.micrometer..", "org.springframework.boot.actuate..",

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.membership.gossip.Member;
+import io.membership.gossip.internal.ChannelSupport;
 import io.membership.internal.SortedTags;
-import io.membership.internal.spi.ChannelSupport;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Tags;
 import org.slf4j.Logger;

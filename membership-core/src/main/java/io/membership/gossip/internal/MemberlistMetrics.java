@@ -10,10 +10,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.Stream;
 
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.spi.BacklogCounter;
-import io.membership.internal.spi.DropReason;
-import io.membership.internal.spi.GossipDrop;
 import io.membership.internal.spi.MailboxMetrics;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.WireDrop;

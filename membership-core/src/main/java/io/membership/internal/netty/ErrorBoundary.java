@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.stream.StreamErrors;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

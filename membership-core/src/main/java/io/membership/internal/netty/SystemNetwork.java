@@ -9,8 +9,8 @@ import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
 import java.util.List;
 
+import io.membership.internal.InterfaceAddresses;
 import io.membership.internal.runtime.HostNetwork;
-import io.membership.internal.spi.InterfaceAddresses;
 import org.jspecify.annotations.Nullable;
 
 /** The network of the machine that this JVM runs on. */

@@ -2,8 +2,6 @@ package io.membership.internal.runtime;
 
 import java.io.IOException;
 
-import io.membership.internal.spi.DropReason;
-
 /**
  * A stream frame is malformed or over its limit, or the stream is not protected as
  * required; the stream must be closed.

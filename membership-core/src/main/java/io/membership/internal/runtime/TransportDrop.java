@@ -1,7 +1,5 @@
 package io.membership.internal.runtime;
 
-import io.membership.internal.spi.DropReason;
-
 /**
  * Reasons why a transport drops traffic.
  */

@@ -2,7 +2,6 @@ package io.membership.internal.runtime;
 
 import java.net.InetSocketAddress;
 
-import io.membership.internal.spi.DropReason;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
+import io.membership.ConfigException;
+import io.membership.gossip.internal.ChannelSupport;
 
 /**
  * All that a {@link ProtocolExtension} can do in one run of a member: use its runtime,
@@ -14,6 +16,12 @@ import io.membership.ClusterMember;
  * otherwise.
  */
 public interface ExtensionHost {
+
+	/**
+	 * The tag by which a member with Serf's protocol announces that it supports channels.
+	 * With memberlist's protocol, the operations on the tag have no effect.
+	 */
+	String TAG = ChannelSupport.TAG;
 
 	/** Returns the name of the member. Any thread. */
 	String name();
@@ -36,8 +44,21 @@ public interface ExtensionHost {
 	 */
 	LoopCalls loopCalls();
 
-	/** Returns how this member announces that it has channels. Any thread. */
-	ChannelSupport channelSupport();
+	/**
+	 * Checks that this member can announce the {@link #TAG}. Any thread.
+	 * @throws IllegalStateException if it speaks a version of Serf's protocol without
+	 * tags
+	 * @throws ConfigException if there is no room for the tag
+	 */
+	void checkTagFits();
+
+	/**
+	 * Sets whether the {@link #TAG} should announce support for channels. Any thread.
+	 */
+	void setTagRequired(boolean required);
+
+	/** Announces a change of the {@link #TAG}, unless already done. */
+	void announceTagChange();
 
 	/** Returns the known members, as the application sees them. */
 	List<ClusterMember> members();
@@ -79,7 +100,7 @@ public interface ExtensionHost {
 	/** Returns the counter of the messages that wait to be sent, for the meters. */
 	BacklogCounter backlog();
 
-	/** Counts a received message that the extension has dropped. */
-	void recordDrop(DropReason reason);
+	/** Counts a message of a state channel that was dropped as invalid. */
+	void recordInvalidChannelMessage();
 
 }

@@ -1,7 +1,6 @@
 package io.membership.internal.spi;
 
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -18,6 +17,9 @@ import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.ClusterMetrics.Gauge;
+import io.membership.cluster.internal.RegexCost;
+import io.membership.cluster.internal.TraceParent;
 import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.cluster.internal.node.DefaultCluster;
 import io.membership.internal.wire.Tags;
@@ -42,6 +44,19 @@ public interface InternalCluster extends Cluster, InternalMembership {
 
 	static InternalCluster create(ClusterConfig config, GossipHooks hooks, TransportFactory transports) {
 		return DefaultCluster.create(config, hooks, transports);
+	}
+
+	/**
+	 * Returns whether a member would evaluate a filter, or refuse it as too expensive.
+	 * @param expression an untrusted regular expression in RE2's notation, valid or not
+	 */
+	static boolean isCheapFilter(String expression) {
+		return RegexCost.isCheap(expression);
+	}
+
+	/** Returns the text, or {@code null} if it is not a W3C traceparent header. */
+	static @Nullable String validTraceParent(@Nullable String text) {
+		return TraceParent.validOrNull(text);
 	}
 
 	/**
@@ -130,14 +145,27 @@ public interface InternalCluster extends Cluster, InternalMembership {
 		return metrics().listeners();
 	}
 
+	/** Returns the current statistics of Serf's layer. */
+	default Stats stats() {
+		ClusterMetrics metrics = metrics();
+		return new Stats(metrics.value(Gauge.MEMBER_TIME), metrics.value(Gauge.EVENT_TIME),
+				metrics.value(Gauge.QUERY_TIME), metrics.value(Gauge.INTENT_QUEUE), metrics.value(Gauge.EVENT_QUEUE),
+				metrics.value(Gauge.QUERY_QUEUE), metrics.value(Gauge.COORDINATE_RESETS));
+	}
+
 	/**
-	 * Returns a Lamport time, a queue depth or the number of coordinate resets.
-	 * @param name its name in the output of {@code serf info}, such as {@code event_time}
-	 * @return its current value, which is unsigned
-	 * @throws IllegalArgumentException if there is no such value
+	 * The statistics of Serf's layer. Lamport times are unsigned.
+	 *
+	 * @param memberTime the Lamport time of the membership
+	 * @param eventTime the Lamport time of the user events
+	 * @param queryTime the Lamport time of the queries
+	 * @param intentQueue the intents that wait to be gossiped
+	 * @param eventQueue the user events that wait to be gossiped
+	 * @param queryQueue the queries that wait to be gossiped
+	 * @param coordinateResets how often this member's coordinate was reset as invalid
 	 */
-	default long stat(String name) {
-		return metrics().value(ClusterMetrics.Gauge.valueOf(name.toUpperCase(Locale.ROOT)));
+	record Stats(long memberTime, long eventTime, long queryTime, long intentQueue, long eventQueue, long queryQueue,
+			long coordinateResets) {
 	}
 
 }

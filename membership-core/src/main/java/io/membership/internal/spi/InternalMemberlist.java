@@ -1,6 +1,9 @@
 package io.membership.internal.spi;
 
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -12,11 +15,17 @@ import io.membership.gossip.JoinResult;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistListener;
+import io.membership.gossip.internal.Exposure;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.node.DefaultMemberlist;
+import io.membership.internal.InterfaceAddresses;
 
 /** The operations of a {@link Memberlist} that only this library uses. */
 public interface InternalMemberlist extends Memberlist, InternalMembership {
+
+	/** The ways to let a {@linkplain #isConfined() confined} member onto the network. */
+	String CONFINEMENT_ADVICE = Exposure.ADVICE;
 
 	static InternalMemberlist of(Memberlist member) {
 		return (InternalMemberlist) InternalMembership.of(member);
@@ -25,6 +34,21 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 	/** Creates a member on the given transport. */
 	static InternalMemberlist create(MemberlistConfig config, Delegates delegates, TransportFactory transports) {
 		return DefaultMemberlist.create(config, delegates, transports);
+	}
+
+	/** Returns the addresses of an interface, in the order that a member prefers them. */
+	static List<InetAddress> addressesOf(NetworkInterface nic) {
+		return InterfaceAddresses.of(nic);
+	}
+
+	/** Returns whether the lack of a key keeps this member on the loopback interface. */
+	default boolean isConfined() {
+		return Exposure.isConfined(config());
+	}
+
+	/** Returns whether the settings show that the whole cluster is on this machine. */
+	default boolean isOnOneMachine() {
+		return Exposure.isOnOneMachine(config());
 	}
 
 	/** Returns whether the member has found its cluster in its latest run. */
@@ -93,9 +117,9 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 				metrics.totalStallNanos());
 	}
 
-	/** Counts a received message that a module has dropped. */
-	default void recordDrop(DropReason reason) {
-		metrics().increment(reason);
+	/** Counts an update of the service catalog that was dropped as invalid. */
+	default void recordInvalidCatalogUpdate() {
+		metrics().increment(GossipDrop.CATALOG_UPDATE_INVALID);
 	}
 
 	/**

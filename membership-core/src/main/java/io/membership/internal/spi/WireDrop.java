@@ -1,5 +1,7 @@
 package io.membership.internal.spi;
 
+import io.membership.internal.runtime.DropReason;
+
 /** Reasons why bytes of a peer cannot be decoded. */
 public enum WireDrop implements DropReason {
 

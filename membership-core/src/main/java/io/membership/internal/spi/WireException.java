@@ -1,5 +1,6 @@
 package io.membership.internal.spi;
 
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 
 /**
@@ -14,12 +15,37 @@ public final class WireException extends FrameRefusedException {
 	private static final long serialVersionUID = 1L;
 
 	/**
-	 * Creates the exception.
+	 * Creates the exception. Modules use the factory methods.
 	 * @param reason the reason for refusing the bytes
 	 * @param message details, without secrets
 	 */
 	public WireException(DropReason reason, String message) {
 		super(reason, message);
+	}
+
+	/** Creates the exception for bytes that cannot be decoded. */
+	public static WireException malformed(String message) {
+		return new WireException(WireDrop.MALFORMED, message);
+	}
+
+	/** Creates the exception for a size or number that is over its limit. */
+	public static WireException tooLarge(String message) {
+		return new WireException(WireDrop.TOO_LARGE, message);
+	}
+
+	/** Creates the exception for a version that this member does not support. */
+	public static WireException invalidVersion(String message) {
+		return new WireException(WireDrop.VERSION_INVALID, message);
+	}
+
+	/** Creates the exception for a type of message that this member does not know. */
+	public static WireException unknownType(String message) {
+		return new WireException(WireDrop.UNKNOWN_TYPE, message);
+	}
+
+	/** Returns whether the bytes were refused because they are over a limit. */
+	public boolean isTooLarge() {
+		return reason() == WireDrop.TOO_LARGE;
 	}
 
 	/**

@@ -10,8 +10,7 @@
  * {@code Mailbox}, {@code Subscribers}, {@code Futures} and the executors.</li>
  * <li>Bytes of peers: {@code ByteReader}, {@code ByteWriter}, {@code WireException},
  * {@code MemoryBudget}, and the {@code msgpack} package for the agent's RPC.</li>
- * <li>Text and settings: {@code SafeText}, {@code Secrets}, {@code SettingRules} and
- * {@code Exposure}.</li>
+ * <li>Text and settings: {@code SafeText}, {@code Secrets} and {@code SettingRules}.</li>
  * <li>Seeds: {@code AnnouncingSeedProvider} and {@code CompositeSeedProvider}.</li>
  * </ul>
  */

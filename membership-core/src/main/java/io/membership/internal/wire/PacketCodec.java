@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-import io.membership.internal.spi.DropReason;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.spi.WireDrop;
 
 /**

@@ -3,7 +3,7 @@ package io.membership.internal.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-import io.membership.internal.spi.DropReason;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.spi.msgpack.MsgpackType;

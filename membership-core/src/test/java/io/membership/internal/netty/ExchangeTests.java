@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.PacketProtocol;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportOptions;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.WireDrop;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;

@@ -9,10 +9,10 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.membership.PacketProtocol;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
 import io.membership.internal.runtime.TransportOptions;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.WireDrop;
 import org.junit.jupiter.api.Test;
 

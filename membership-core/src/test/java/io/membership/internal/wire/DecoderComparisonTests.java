@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-import io.membership.internal.spi.DropReason;
+import io.membership.internal.runtime.DropReason;
 import io.membership.testing.GoDecoder;
 import io.membership.testing.RequiresGoMemberlist;
 import io.membership.testing.Variations;

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.membership.Keyring;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;

@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.Random;
 
-import io.membership.internal.spi.DropReason;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;

@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 
-import io.membership.internal.spi.DropReason;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.membership.internal.wire;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.membership.internal.spi.DropReason;
+import io.membership.internal.runtime.DropReason;
 
 /** Records what a packet holds. */
 final class Received implements PacketCodec.PacketSink {

@@ -8,9 +8,9 @@ import java.util.HexFormat;
 import java.util.List;
 
 import io.membership.Keyring;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;

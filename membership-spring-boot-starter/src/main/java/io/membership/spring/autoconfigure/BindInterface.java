@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import io.membership.ConfigException;
-import io.membership.internal.spi.InterfaceAddresses;
+import io.membership.internal.InterfaceAddresses;
 import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

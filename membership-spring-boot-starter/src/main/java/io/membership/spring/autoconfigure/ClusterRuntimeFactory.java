@@ -2,6 +2,7 @@ package io.membership.spring.autoconfigure;
 
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -126,9 +127,10 @@ final class ClusterRuntimeFactory implements ApplicationListener<ApplicationRead
 			breakLivenessIfFailed();
 		});
 		MemberlistConfig derived = this.configBeforeCustomizers;
-		return new ClusterRuntime(node, this.properties, ConcurrentHashMap.newKeySet(), (derived != null)
-				? new MemberIdentityRefresher(node.membership(), derived, this::rebindIdentityConfig) : () -> {
-				});
+		return new ClusterRuntime(node, this.properties, ConcurrentHashMap.newKeySet(), new CopyOnWriteArrayList<>(),
+				(derived != null) ? new MemberIdentityRefresher(node.membership(), derived, this::rebindIdentityConfig)
+						: () -> {
+						});
 	}
 
 	/**

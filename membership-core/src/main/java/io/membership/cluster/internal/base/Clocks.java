@@ -3,7 +3,7 @@ package io.membership.cluster.internal.base;
 import java.util.function.LongSupplier;
 
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.internal.spi.GossipDrop;
+import io.membership.gossip.internal.GossipDrop;
 
 /**
  * Serf's three Lamport clocks. Confined to the event loop.

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 
 import io.membership.cluster.ClusterConfig;
 import io.membership.cluster.internal.ClusterMetrics;
-import io.membership.internal.spi.DropReason;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.RunningListeners;

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.cluster.QueryRequest;
+import io.membership.cluster.internal.TraceParent;
 import io.membership.internal.spi.SafeText;
-import io.membership.internal.spi.TraceParent;
 import org.immutables.value.Value;
 
 /** The values of {@link QueryRequest}. */

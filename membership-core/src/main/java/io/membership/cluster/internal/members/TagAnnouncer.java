@@ -11,7 +11,7 @@ import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.LocalTags;
 import io.membership.cluster.internal.config.DefaultClusterConfig;
 import io.membership.gossip.Memberlist;
-import io.membership.internal.spi.ChannelSupport;
+import io.membership.gossip.internal.ChannelSupport;
 import io.membership.internal.spi.SafeText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

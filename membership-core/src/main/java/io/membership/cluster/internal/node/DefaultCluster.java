@@ -29,6 +29,7 @@ import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.SerfListener;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.TraceParent;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.config.DefaultClusterConfig;
 import io.membership.cluster.internal.events.EventContent;
@@ -54,7 +55,6 @@ import io.membership.internal.spi.Mailbox;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.RunningListeners;
-import io.membership.internal.spi.TraceParent;
 import io.membership.internal.spi.TransportFactory;
 import org.jspecify.annotations.Nullable;
 

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.membership.cluster.QueryRequest;
-import io.membership.internal.spi.RegexCost;
+import io.membership.cluster.internal.RegexCost;
 import io.membership.internal.spi.SafeText;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.SerfCodec;

@@ -8,8 +8,8 @@ import java.util.Collection;
 import java.util.function.Supplier;
 
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.Exposure;
 import io.membership.internal.runtime.HostNetwork;
-import io.membership.internal.spi.Exposure;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 

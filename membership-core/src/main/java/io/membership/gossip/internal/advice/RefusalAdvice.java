@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Set;
 
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.GossipDrop;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
-import io.membership.internal.spi.DropReason;
-import io.membership.internal.spi.GossipDrop;
 import io.membership.internal.spi.WireDrop;
 import org.jspecify.annotations.Nullable;
 

@@ -15,7 +15,7 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.advice.RefusalAdvice;
-import io.membership.internal.spi.DropReason;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.spi.LruMap;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.RateLimit;

@@ -17,6 +17,7 @@ import io.membership.MemberStatus;
 import io.membership.PacketProtocol;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.internal.Exposure;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.advice.Advice;
@@ -29,7 +30,6 @@ import io.membership.gossip.internal.sync.Joiner;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NameDispute;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.spi.Exposure;
 
 /**
  * Derives problems and recommended actions from a check of the seeds and from recent

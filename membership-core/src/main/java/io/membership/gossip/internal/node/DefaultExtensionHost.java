@@ -9,14 +9,13 @@ import java.util.function.Consumer;
 
 import io.membership.Addresses;
 import io.membership.ClusterMember;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.rules.Formulas;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.spi.ArrivalSteps;
 import io.membership.internal.spi.BacklogCounter;
-import io.membership.internal.spi.ChannelSupport;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.LoopCalls;
@@ -76,8 +75,18 @@ final class DefaultExtensionHost implements ExtensionHost {
 	}
 
 	@Override
-	public ChannelSupport channelSupport() {
-		return this.parts.channelSupport;
+	public void checkTagFits() {
+		this.parts.channelSupport.checkTagFits();
+	}
+
+	@Override
+	public void setTagRequired(boolean required) {
+		this.parts.channelSupport.setTagRequired(required);
+	}
+
+	@Override
+	public void announceTagChange() {
+		this.parts.channelSupport.announceTagChange();
 	}
 
 	@Override
@@ -168,8 +177,8 @@ final class DefaultExtensionHost implements ExtensionHost {
 	}
 
 	@Override
-	public void recordDrop(DropReason reason) {
-		this.parts.context.metrics().increment(reason);
+	public void recordInvalidChannelMessage() {
+		this.parts.context.metrics().increment(GossipDrop.CHANNEL_MESSAGE_INVALID);
 	}
 
 }

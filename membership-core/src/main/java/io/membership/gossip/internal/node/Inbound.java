@@ -3,9 +3,9 @@ package io.membership.gossip.internal.node;
 import java.net.InetSocketAddress;
 
 import io.membership.gossip.internal.context.Refusals;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.TransportHandler;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.wire.StreamCodec;
 import org.jspecify.annotations.Nullable;
 

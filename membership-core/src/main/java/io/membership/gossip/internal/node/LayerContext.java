@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import io.membership.Addresses;
 import io.membership.ClusterMember;
 import io.membership.gossip.Memberlist;
+import io.membership.gossip.internal.ChannelSupport;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.context.PauseDetector;
 import io.membership.gossip.internal.send.BroadcastQueues;
@@ -19,7 +20,6 @@ import io.membership.gossip.internal.state.NameHolderCheck;
 import io.membership.gossip.internal.sync.Arrival;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.spi.BacklogCounter;
-import io.membership.internal.spi.ChannelSupport;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.MemoryBudget;
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Pinger;
@@ -21,7 +22,6 @@ import io.membership.gossip.internal.state.FailureDeclarer;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
-import io.membership.internal.spi.GossipDrop;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StreamCodec;
 

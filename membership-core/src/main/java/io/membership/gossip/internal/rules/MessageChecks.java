@@ -3,9 +3,9 @@ package io.membership.gossip.internal.rules;
 import java.nio.charset.StandardCharsets;
 
 import io.membership.ProtocolVersions;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.config.DefaultMemberlistConfig;
-import io.membership.internal.spi.DropReason;
-import io.membership.internal.spi.GossipDrop;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.spi.WireDrop;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireBytes;

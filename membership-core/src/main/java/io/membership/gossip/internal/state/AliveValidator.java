@@ -2,14 +2,14 @@ package io.membership.gossip.internal.state;
 
 import java.net.InetSocketAddress;
 
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.rules.Incarnations;
 import io.membership.gossip.internal.rules.MessageChecks;
 import io.membership.gossip.internal.table.MemberCapacity;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
-import io.membership.internal.spi.DropReason;
-import io.membership.internal.spi.GossipDrop;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 

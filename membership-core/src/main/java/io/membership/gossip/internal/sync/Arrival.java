@@ -13,13 +13,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.membership.gossip.ArrivalState;
+import io.membership.gossip.internal.Exposure;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.spi.ArrivalException;
 import io.membership.internal.spi.ArrivalSteps;
-import io.membership.internal.spi.Exposure;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

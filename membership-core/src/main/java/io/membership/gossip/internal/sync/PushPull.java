@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 
 import io.membership.Addresses;
 import io.membership.MemberStatus;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.address.AddressRules;
 import io.membership.gossip.internal.context.NodeContext;
@@ -20,7 +21,6 @@ import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.spi.Cancellable;
-import io.membership.internal.spi.GossipDrop;
 import io.membership.internal.spi.RateLimit;
 import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;

@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.context.NodeContext;
-import io.membership.internal.spi.DropReason;
-import io.membership.internal.spi.GossipDrop;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;

@@ -7,9 +7,9 @@ import java.nio.ByteOrder;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
-import io.membership.internal.spi.DropReason;
 import org.jspecify.annotations.Nullable;
 
 /**

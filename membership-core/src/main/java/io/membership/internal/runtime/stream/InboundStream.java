@@ -8,11 +8,11 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.Addresses;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.spi.Cancellable;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

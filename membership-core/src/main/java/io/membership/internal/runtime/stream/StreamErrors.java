@@ -2,7 +2,7 @@ package io.membership.internal.runtime.stream;
 
 import java.net.InetSocketAddress;
 
-import io.membership.internal.spi.DropReason;
+import io.membership.internal.runtime.DropReason;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what dropped traffic and unexpected exceptions mean for a member. */

@@ -40,6 +40,18 @@ public final class StructReader {
 		this.hasFieldNames = hasFieldNames;
 	}
 
+	/**
+	 * Reads a request whose fields have names, so that they can be read in any order.
+	 * @param value the bytes of one complete msgpack value
+	 * @throws WireException if it is malformed, or neither a map nor nil
+	 */
+	public static StructReader ofMap(byte[] value) throws WireException {
+		if (MsgpackType.of(value[0]) == MsgpackType.ARRAY) {
+			throw WireException.malformed("malformed request: not a map");
+		}
+		return new MsgpackReader(value, 0, value.length).struct();
+	}
+
 	/** Locates the fields of a struct whose header has been read. */
 	static StructReader indexFields(MsgpackReader in, int fields, boolean named) throws WireException {
 		if (fields == 0) {

@@ -14,7 +14,7 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.UserDelegate;
-import io.membership.internal.spi.GossipDrop;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.WireException;

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 
 import io.membership.Keyring;
 import io.membership.gossip.Memberlists;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
-import io.membership.internal.spi.GossipDrop;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.StreamCodec;

@@ -10,12 +10,12 @@ import java.util.List;
 
 import io.membership.PacketProtocol;
 import io.membership.internal.netty.LinkOutcome;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.ManualRuntime;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
-import io.membership.internal.spi.DropReason;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

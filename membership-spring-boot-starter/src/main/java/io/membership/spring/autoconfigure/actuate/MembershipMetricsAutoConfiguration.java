@@ -2,9 +2,9 @@ package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.metrics.ClusterMeters;
+import io.membership.spring.internal.metrics.ClusterNameTag;
 import io.membership.spring.internal.metrics.RoundTripTimer;
 import io.membership.spring.internal.properties.MembershipProperties;
-import io.membership.spring.internal.spi.ClusterNameTag;
 import io.membership.spring.internal.spi.ClusterRuntime;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;

@@ -2,9 +2,9 @@ package io.membership.spring.autoconfigure.actuate;
 
 import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.internal.metrics.ClusterNameTag;
 import io.membership.spring.internal.observation.MicrometerMessageObserver;
 import io.membership.spring.internal.properties.MembershipProperties;
-import io.membership.spring.internal.spi.ClusterNameTag;
 import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.spring.observation.MessageProcessObservationConvention;

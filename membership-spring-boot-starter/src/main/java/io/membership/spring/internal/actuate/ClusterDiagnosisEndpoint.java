@@ -11,7 +11,7 @@ import java.util.Optional;
 
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.Memberlist;
-import io.membership.spring.internal.spi.EndpointFutures;
+import io.membership.spring.internal.spi.EndpointOperations;
 import io.membership.spring.internal.spi.LocalNode;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -44,7 +44,7 @@ public final class ClusterDiagnosisEndpoint implements AopInfrastructureBean {
 	@ReadOperation
 	@RegisterReflectionForBinding(Diagnosis.class)
 	public Map<String, Object> diagnosis() {
-		return describeFields(EndpointFutures.await(this.node.memberlist().diagnose(),
+		return describeFields(EndpointOperations.await(this.node.memberlist().diagnose(),
 				"The local member could not complete the diagnosis"));
 	}
 

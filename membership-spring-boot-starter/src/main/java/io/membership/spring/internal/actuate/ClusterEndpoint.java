@@ -14,8 +14,7 @@ import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.spring.actuate.ClusterEndpointContributor;
-import io.membership.spring.internal.spi.BadRequestException;
-import io.membership.spring.internal.spi.EndpointFutures;
+import io.membership.spring.internal.spi.EndpointOperations;
 import io.membership.spring.internal.spi.LocalNode;
 import org.jspecify.annotations.Nullable;
 
@@ -140,7 +139,7 @@ public final class ClusterEndpoint implements AopInfrastructureBean {
 			.orElseGet(() -> this.node.membership()
 				.forget(member.name())
 				.thenApply((forgotten) -> forgotten ? Removal.REMOVED : Removal.REFUSED));
-		return EndpointFutures.await(removal, "The member could not be removed");
+		return EndpointOperations.await(removal, "The member could not be removed");
 	}
 
 	/** The outcome of a request to remove a member. */

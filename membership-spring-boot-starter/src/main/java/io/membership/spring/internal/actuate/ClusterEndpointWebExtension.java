@@ -18,10 +18,7 @@ import io.membership.cluster.internal.config.DefaultQueryRequest;
 import io.membership.gossip.JoinResult;
 import io.membership.spring.internal.DefaultClusterTemplate;
 import io.membership.spring.internal.TagExpressions;
-import io.membership.spring.internal.spi.BadRequestException;
-import io.membership.spring.internal.spi.DurationField;
-import io.membership.spring.internal.spi.EndpointFutures;
-import io.membership.spring.internal.spi.EndpointResponses;
+import io.membership.spring.internal.spi.EndpointOperations;
 import io.membership.spring.internal.spi.ErrorDescriptor;
 import org.jspecify.annotations.Nullable;
 
@@ -80,7 +77,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 		// If the parameter were a list, Spring would split a single value at its commas.
 		Stream<?> values = (tag instanceof List<?> list) ? list.stream() : Stream.ofNullable(tag);
 		List<String> tags = values.map(String::valueOf).toList();
-		return EndpointResponses.okOrNotFound(
+		return EndpointOperations.okOrNotFound(
 				() -> (name != null) ? this.endpoint.member(name) : this.endpoint.cluster(status, tags, coordinates));
 	}
 
@@ -130,7 +127,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	@WriteOperation
 	@RegisterReflectionForBinding(JoinDescriptor.class)
 	public WebEndpointResponse<OperationResponseBody> join(List<String> addresses, @Nullable Boolean replay) {
-		return EndpointResponses.okOrBadRequest(() -> {
+		return EndpointOperations.okOrBadRequest(() -> {
 			if (addresses.isEmpty()) {
 				throw new BadRequestException("At least one address to join is required.", List.of());
 			}
@@ -143,7 +140,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 			// An unresponsive address is reported only after its DNS lookup and the TCP
 			// timeout, so wait longer than that.
 			Duration timeout = cluster.config().memberlist().transport().tcpTimeout().plusMinutes(1);
-			JoinResult result = EndpointFutures.await(cluster.join(addresses, !Boolean.TRUE.equals(replay)), timeout,
+			JoinResult result = EndpointOperations.await(cluster.join(addresses, !Boolean.TRUE.equals(replay)), timeout,
 					"The addresses could not be joined");
 			return new JoinDescriptor(result.reached(), result.failures());
 		});
@@ -172,7 +169,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 			@Nullable Boolean coalesce, @Nullable List<String> nodes, @Nullable List<String> tags,
 			@Nullable Boolean ack, @Nullable Integer relayFactor, @Nullable String timeout) {
 		byte[] bytes = ((payload != null) ? payload : "").getBytes(StandardCharsets.UTF_8);
-		return EndpointResponses.okOrNotFound(() -> switch (kind) {
+		return EndpointOperations.okOrNotFound(() -> switch (kind) {
 			case "events" -> publishEvent(requireName(name), bytes, Boolean.TRUE.equals(coalesce));
 			case "queries" -> runQuery(
 					QueryRequest.of(requireName(name), bytes)
@@ -180,7 +177,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 						.toTags(exactExpressions(TagFilter.parse(tags)))
 						.withAck(Boolean.TRUE.equals(ack))
 						.withRelayFactor((relayFactor != null) ? relayFactor : 0),
-					Objects.requireNonNullElse(DurationField.parse("timeout", timeout),
+					Objects.requireNonNullElse(EndpointOperations.parseDuration("timeout", timeout),
 							requireSerfCluster().defaultQueryTimeout()));
 			default -> null;
 		});
@@ -194,7 +191,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 	}
 
 	private PublishedEventDescriptor publishEvent(String name, byte[] payload, boolean coalesce) {
-		EndpointFutures.await(requireSerfCluster().publish(name, payload, coalesce), "The event could not be sent");
+		EndpointOperations.await(requireSerfCluster().publish(name, payload, coalesce), "The event could not be sent");
 		return new PublishedEventDescriptor(name, payload.length);
 	}
 
@@ -211,7 +208,7 @@ public final class ClusterEndpointWebExtension implements AopInfrastructureBean 
 				requireSerfCluster().allMembers());
 		PendingQuery query = requireSerfCluster().query(exact.withTimeout(timeout), new QueryListener() {
 		});
-		QueryResult result = EndpointFutures.await(query.result(), MAX_QUERY_TIMEOUT.multipliedBy(2),
+		QueryResult result = EndpointOperations.await(query.result(), MAX_QUERY_TIMEOUT.multipliedBy(2),
 				"The query could not be sent");
 		return new QueryResultDescriptor(result.acks(), result.answers().stream().map(Answer::of).toList(),
 				result.refusals());

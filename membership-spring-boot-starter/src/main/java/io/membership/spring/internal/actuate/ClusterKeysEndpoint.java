@@ -11,9 +11,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.keys.KeyManager;
 import io.membership.cluster.keys.KeyResult;
 import io.membership.cluster.keys.KeyRotation;
-import io.membership.spring.internal.spi.BadRequestException;
-import io.membership.spring.internal.spi.EndpointFutures;
-import io.membership.spring.internal.spi.EndpointResponses;
+import io.membership.spring.internal.spi.EndpointOperations;
 import io.membership.spring.internal.spi.ErrorDescriptor;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +53,8 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 	@ReadOperation
 	@RegisterReflectionForBinding({ Keys.class, ErrorDescriptor.class })
 	public WebEndpointResponse<OperationResponseBody> keys() {
-		return EndpointResponses.okOrBadRequest(() -> Keys
-			.of(EndpointFutures.await(this.cluster.keys().list(), OPERATION_TIMEOUT, FAILURE_MESSAGE), ""));
+		return EndpointOperations.okOrBadRequest(() -> Keys
+			.of(EndpointOperations.await(this.cluster.keys().list(), OPERATION_TIMEOUT, FAILURE_MESSAGE), ""));
 	}
 
 	/**
@@ -72,16 +70,17 @@ public final class ClusterKeysEndpoint implements AopInfrastructureBean {
 	@RegisterReflectionForBinding(Rotation.class)
 	public WebEndpointResponse<OperationResponseBody> change(@Selector String operation, String key,
 			@Nullable List<String> gone) {
-		return EndpointResponses.okOrBadRequest(() -> {
+		return EndpointOperations.okOrBadRequest(() -> {
 			KeyManager keys = this.cluster.keys();
 			return switch (operation) {
 				case "install" ->
-					Keys.of(EndpointFutures.await(keys.install(key), OPERATION_TIMEOUT, FAILURE_MESSAGE), key);
-				case "use" -> Keys.of(EndpointFutures.await(keys.use(key), OPERATION_TIMEOUT, FAILURE_MESSAGE), key);
+					Keys.of(EndpointOperations.await(keys.install(key), OPERATION_TIMEOUT, FAILURE_MESSAGE), key);
+				case "use" -> Keys.of(EndpointOperations.await(keys.use(key), OPERATION_TIMEOUT, FAILURE_MESSAGE), key);
 				case "remove" ->
-					Keys.of(EndpointFutures.await(keys.remove(key), OPERATION_TIMEOUT, FAILURE_MESSAGE), key);
-				case "rotate" -> Rotation.of(EndpointFutures.await(keys.rotate(key, (gone != null) ? gone : List.of()),
-						OPERATION_TIMEOUT, FAILURE_MESSAGE), key);
+					Keys.of(EndpointOperations.await(keys.remove(key), OPERATION_TIMEOUT, FAILURE_MESSAGE), key);
+				case "rotate" ->
+					Rotation.of(EndpointOperations.await(keys.rotate(key, (gone != null) ? gone : List.of()),
+							OPERATION_TIMEOUT, FAILURE_MESSAGE), key);
 				default -> throw new BadRequestException("Unknown operation '" + operation + "'.", OPERATIONS);
 			};
 		});

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-import io.membership.spring.internal.spi.BadRequestException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;

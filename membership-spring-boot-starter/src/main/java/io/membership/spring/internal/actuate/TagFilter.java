@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.spring.internal.spi.BadRequestException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;

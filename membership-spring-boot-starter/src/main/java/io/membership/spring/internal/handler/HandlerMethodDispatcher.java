@@ -20,7 +20,6 @@ import io.membership.spring.OnUserEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.spring.internal.spi.ContextSubscriber;
-import io.membership.spring.internal.spi.HandlerLoggingScope;
 import io.membership.spring.internal.spi.HandlerMethod;
 import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.spring.internal.spi.PayloadConverter;

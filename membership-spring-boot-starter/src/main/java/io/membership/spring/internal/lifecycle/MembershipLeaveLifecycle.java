@@ -3,7 +3,6 @@ package io.membership.spring.internal.lifecycle;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.spring.internal.spi.LifecyclePhases;
-import io.membership.spring.internal.spi.MemberLeave;
 import io.membership.spring.internal.spi.MembershipLifecycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

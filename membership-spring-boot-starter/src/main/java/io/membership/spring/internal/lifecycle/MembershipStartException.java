@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 
 import io.membership.Addresses;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.internal.spi.Exposure;
+import io.membership.gossip.internal.Exposure;
 
 /** Thrown if the member cannot be started because its address or port cannot be bound. */
 public final class MembershipStartException extends RuntimeException {

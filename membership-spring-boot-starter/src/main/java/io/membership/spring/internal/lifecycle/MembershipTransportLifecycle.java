@@ -16,7 +16,6 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.spring.internal.spi.LifecyclePhases;
 import io.membership.spring.internal.spi.LocalNode;
 import io.membership.spring.internal.spi.MembershipLifecycle;
-import io.membership.spring.internal.spi.StartupWait;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

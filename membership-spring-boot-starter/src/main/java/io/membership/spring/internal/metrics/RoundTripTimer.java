@@ -2,6 +2,7 @@ package io.membership.spring.internal.metrics;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
@@ -22,7 +23,7 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 public final class RoundTripTimer implements GossipObserver, MeterBinder, AopInfrastructureBean {
 
 	static final MeterDefinition ROUND_TRIP = new MeterDefinition("membership.probe.round.trip", Meter.Type.TIMER,
-			"seconds", "Round-trip time of direct probes that were answered.", List.of());
+			"seconds", "Round-trip time of direct probes that were answered.", Map.of());
 
 	private static final Duration[] BUCKETS = Stream.of(1, 5, 25, 100, 250, 500)
 		.map(Duration::ofMillis)

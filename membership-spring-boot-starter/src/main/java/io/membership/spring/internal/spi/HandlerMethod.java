@@ -6,8 +6,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.membership.cluster.Cluster;
 import io.membership.spring.OnQuery;
 import io.membership.spring.internal.handler.AsyncResult;
+import io.membership.spring.internal.handler.HandlerLoggingScope;
 import io.membership.spring.internal.handler.HandlerTypes;
 import io.membership.spring.internal.spi.MessageObserver.HandledMessage;
 import io.membership.spring.observation.ObservedMessageType;
@@ -114,6 +116,14 @@ public final class HandlerMethod {
 		return (this.annotation == OnQuery.class)
 				? SuspendingFunctions.Invoker.invokeAsPublisher(this.invocableMethod, this.bean.get(), arguments)
 				: SuspendingFunctions.Invoker.invokeBlocking(this.invocableMethod, this.bean.get(), arguments);
+	}
+
+	/**
+	 * Runs code with the local member in the MDC of its log lines.
+	 * @param handling calls this method and logs its failure
+	 */
+	public void runInLoggingScope(Cluster cluster, Runnable handling) {
+		new HandlerLoggingScope(cluster).run(handling);
 	}
 
 	/** Creates the exception that rejects this method at startup. */

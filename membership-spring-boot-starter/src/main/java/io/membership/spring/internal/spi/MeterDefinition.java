@@ -1,6 +1,11 @@
 package io.membership.spring.internal.spi;
 
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Tags;
@@ -15,19 +20,41 @@ import org.jspecify.annotations.Nullable;
  * @param type gauge, counter or timer
  * @param unit the base unit, or {@code null} for a plain number
  * @param description what the meter measures
- * @param tags the tags, each with its fixed values, if any
+ * @param tags the keys of the tags, in order, each with its fixed values, if any
  */
 public record MeterDefinition(String name, Meter.Type type, @Nullable String unit, String description,
-		List<MeterTag> tags) {
+		Map<String, List<String>> tags) {
 
 	/** Defines a gauge. The unit is {@code null} for a plain number. */
-	public static MeterDefinition gauge(String name, @Nullable String unit, String description, MeterTag... tags) {
-		return new MeterDefinition(name, Meter.Type.GAUGE, unit, description, List.of(tags));
+	public static MeterDefinition gauge(String name, @Nullable String unit, String description) {
+		return new MeterDefinition(name, Meter.Type.GAUGE, unit, description, Map.of());
 	}
 
 	/** Defines a counter. The unit is {@code null} for a plain number. */
-	public static MeterDefinition counter(String name, @Nullable String unit, String description, MeterTag... tags) {
-		return new MeterDefinition(name, Meter.Type.COUNTER, unit, description, List.of(tags));
+	public static MeterDefinition counter(String name, @Nullable String unit, String description) {
+		return new MeterDefinition(name, Meter.Type.COUNTER, unit, description, Map.of());
+	}
+
+	/**
+	 * Returns a copy with another tag. Text from the network, such as the name of a peer,
+	 * must never become a value, so that an attacker cannot multiply meters.
+	 * @param values all its values; none if the application chooses them, or if they
+	 * appear on first use
+	 */
+	public MeterDefinition withTag(String key, String... values) {
+		Map<String, List<String>> all = new LinkedHashMap<>(this.tags);
+		all.put(key, List.of(values));
+		return new MeterDefinition(this.name, this.type, this.unit, this.description, Collections.unmodifiableMap(all));
+	}
+
+	/** Returns a copy with a tag whose values are the constants of an enum. */
+	public MeterDefinition withTag(String key, Class<? extends Enum<?>> values) {
+		return withTag(key,
+				Arrays.stream(values.getEnumConstants()).map(MeterDefinition::tagValue).toArray(String[]::new));
+	}
+
+	static String tagValue(Enum<?> constant) {
+		return constant.name().toLowerCase(Locale.ROOT);
 	}
 
 	/**
@@ -35,10 +62,10 @@ public record MeterDefinition(String name, Meter.Type type, @Nullable String uni
 	 */
 	public List<Tags> tagCombinations() {
 		List<Tags> series = List.of(Tags.empty());
-		for (MeterTag tag : this.tags) {
-			if (!tag.values().isEmpty()) {
+		for (Map.Entry<String, List<String>> tag : this.tags.entrySet()) {
+			if (!tag.getValue().isEmpty()) {
 				series = series.stream()
-					.flatMap((others) -> tag.values().stream().map((value) -> others.and(tag.key(), value)))
+					.flatMap((others) -> tag.getValue().stream().map((value) -> others.and(tag.getKey(), value)))
 					.toList();
 			}
 		}

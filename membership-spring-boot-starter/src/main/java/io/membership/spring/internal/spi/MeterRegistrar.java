@@ -2,6 +2,7 @@ package io.membership.spring.internal.spi;
 
 import java.util.function.ToDoubleFunction;
 
+import io.membership.spring.internal.metrics.ClusterNameTag;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -18,6 +19,16 @@ import io.micrometer.core.instrument.Tags;
  * @param commonTags tags of every meter
  */
 public record MeterRegistrar(MeterRegistry registry, Tags commonTags) {
+
+	/** Returns the tags that all meters of a member have. */
+	public static Tags tagsOf(ClusterRuntime runtime) {
+		return ClusterNameTag.of(runtime.properties());
+	}
+
+	/** Returns a tag whose value is a constant of an enum. */
+	public static Tags tag(String key, Enum<?> value) {
+		return Tags.of(key, MeterDefinition.tagValue(value));
+	}
 
 	public <T> void gauge(MeterDefinition meter, Tags tags, T source, ToDoubleFunction<T> value) {
 		Gauge.builder(meter.name(), source, value)

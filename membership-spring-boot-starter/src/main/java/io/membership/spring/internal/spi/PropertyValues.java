@@ -11,6 +11,8 @@ import io.membership.internal.spi.SafeText;
 import io.membership.spring.internal.context.AddressProperty;
 import io.membership.spring.internal.context.PropertyBindHandler;
 import io.membership.spring.internal.context.Setting;
+import io.membership.spring.internal.properties.MembershipProperties.Protocol;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -18,7 +20,7 @@ import org.springframework.core.convert.ConversionFailedException;
 import org.springframework.core.convert.support.DefaultConversionService;
 import org.springframework.core.env.Environment;
 
-/** Validates property values for the starter and its modules. */
+/** Reads and validates property values for the starter and its modules. */
 public final class PropertyValues {
 
 	private PropertyValues() {
@@ -31,6 +33,26 @@ public final class PropertyValues {
 		return Binder.get(environment, new PropertyBindHandler(BindHandler.DEFAULT))
 			.bind(name, Boolean.class)
 			.orElseGet(() -> ifMissing);
+	}
+
+	/** Returns whether {@code membership.protocol} selects Serf's protocol. */
+	public static boolean usesSerf(Environment environment) {
+		return Binder.get(environment)
+			.bind("membership.protocol", Protocol.class)
+			.orElse(Protocol.SERF) == Protocol.SERF;
+	}
+
+	/**
+	 * Decides which members share a feature's names, such as cache names or job keys. By
+	 * default, those are the instances of one application, because different applications
+	 * in a cluster can use the same name for unrelated things.
+	 * @param configured the feature's scope property; {@code null} if it is not set
+	 * @param unnamed the scope of an application that has neither
+	 * @return the configured scope, even if it is empty, or else the application's name
+	 */
+	public static String resolveScope(@Nullable String configured, Environment environment, String unnamed) {
+		return ((configured != null) ? configured : environment.getProperty("spring.application.name", unnamed))
+			.strip();
 	}
 
 	/** Returns whether Spring converts a text, which may be anything, to this boolean. */

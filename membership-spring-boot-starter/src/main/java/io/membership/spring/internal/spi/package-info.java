@@ -5,12 +5,11 @@
  * <li>The member: {@code ClusterRuntime} and {@code LocalNode}.</li>
  * <li>Auto-configuration: {@code ConditionalOnSwitch}, {@code PropertyValues},
  * {@code ApplicationBeans} and {@code SeedProviderFactory}.</li>
- * <li>Start and stop: {@code MembershipLifecycle}, {@code LifecyclePhases},
- * {@code StartupWait} and {@code MemberLeave}.</li>
+ * <li>Start and stop: {@code MembershipLifecycle} and {@code LifecyclePhases}.</li>
  * <li>Events and annotated methods: {@code ContextSubscriber}, {@code HandlerMethods},
  * {@code PayloadConverter} and {@code MessageObserver}.</li>
  * <li>Meters and endpoints, which need Micrometer or Actuator: {@code MeterRegistrar},
- * {@code MeterDefinition} and {@code EndpointResponses}.</li>
+ * {@code MeterDefinition} and {@code EndpointOperations}.</li>
  * </ul>
  */
 @NullMarked

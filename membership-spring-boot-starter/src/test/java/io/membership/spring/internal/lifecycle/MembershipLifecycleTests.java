@@ -22,7 +22,6 @@ import io.membership.internal.spi.ArrivalSteps;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.spring.internal.spi.LifecyclePhases;
 import io.membership.spring.internal.spi.LocalNode;
-import io.membership.spring.internal.spi.MemberLeave;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -196,7 +195,7 @@ class MembershipLifecycleTests {
 	}
 
 	private MembershipLeaveLifecycle leave(Duration timeout) {
-		return new MembershipLeaveLifecycle(new MemberLeave(new LocalNode(this.memberlist), timeout));
+		return new MembershipLeaveLifecycle(new MemberLeave(new LocalNode(this.memberlist), timeout, () -> false));
 	}
 
 	/**

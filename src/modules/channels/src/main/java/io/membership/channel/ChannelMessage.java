@@ -2,7 +2,6 @@ package io.membership.channel;
 
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 
 /**
@@ -135,7 +134,7 @@ sealed interface ChannelMessage {
 		ByteReader in = new ByteReader(message, 0);
 		int version = in.u8();
 		if (version != VERSION) {
-			throw new WireException(WireDrop.VERSION_INVALID, "channel message of version " + version);
+			throw WireException.invalidVersion("channel message of version " + version);
 		}
 		int kind = in.u8();
 		String channel = in.text(MAX_NAME_BYTES);
@@ -146,7 +145,7 @@ sealed interface ChannelMessage {
 					in.bytes(Integer.MAX_VALUE - 8), in.readRemaining());
 			case 4 -> new Request(channel, in.text(MAX_NAME_BYTES), in.varint(), in.readRemaining().length > 0);
 			case 5 -> new Unavailable(channel, in.text(MAX_NAME_BYTES), in.varint());
-			default -> throw new WireException(WireDrop.UNKNOWN_TYPE, "channel message of kind " + kind);
+			default -> throw WireException.unknownType("channel message of kind " + kind);
 		};
 	}
 

@@ -16,9 +16,8 @@ import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.Topics;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.Membership;
-import io.membership.internal.spi.ExtensionHost;
-import io.membership.internal.spi.ChannelSupport;
 import io.membership.internal.spi.ExtensionHandler;
+import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.ProtocolExtension;
 import io.membership.internal.spi.SafeText;
@@ -155,9 +154,9 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 		this.openChannels = started;
 		try {
 			// Set the tag before a channel is open, so that it is part of the join.
-			context.channelSupport().checkTagFits();
-			context.channelSupport().setTagRequired(true);
-			context.runtime().execute(context.channelSupport()::announceTagChange);
+			context.checkTagFits();
+			context.setTagRequired(true);
+			context.runtime().execute(context::announceTagChange);
 		}
 		catch (IllegalStateException | ConfigException ex) {
 			// Start anyway. Topics can work without the tag, and opening a channel, which
@@ -165,7 +164,7 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 			logger.warn(
 					"This member cannot announce the tag {}. If the cluster has Serf agents, it can miss remote events "
 							+ "and cache evictions without a report: {}",
-					ChannelSupport.TAG, SafeText.of(ex.getMessage()));
+					ExtensionHost.TAG, SafeText.of(ex.getMessage()));
 		}
 		this.channelsByName.values().forEach((channel) -> channel.begin(started));
 		return started;

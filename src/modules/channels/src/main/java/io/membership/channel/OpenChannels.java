@@ -15,11 +15,9 @@ import io.membership.channel.internal.topic.TopicNetwork;
 import io.membership.channel.internal.topic.Topics;
 import io.membership.internal.spi.BacklogCounter;
 import io.membership.internal.spi.Capabilities;
-import io.membership.internal.spi.ChannelSupport;
 import io.membership.internal.spi.ExtensionHandler;
 import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.ExtensionMessage;
-import io.membership.internal.spi.GossipDrop;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.NodeRuntime;
@@ -45,8 +43,6 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	private final Topics topics;
 
-	private final ChannelSupport channelSupport;
-
 	/** The present members, other than this one, that support channels. */
 	private final Map<String, ClusterMember> peersWithChannels = new LinkedHashMap<>();
 
@@ -58,7 +54,6 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		this.localName = context.name();
 		this.runtime = context.runtime();
 		this.host = context;
-		this.channelSupport = context.channelSupport();
 		this.topics = new Topics(this.localName, context.runId(), this.runtime, this, context.memory(), metrics);
 	}
 
@@ -73,11 +68,11 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	void checkTagFits() {
 		try {
-			this.channelSupport.checkTagFits();
+			this.host.checkTagFits();
 		}
 		catch (ConfigException ex) {
 			throw new ConfigException("tags",
-					"they leave no room for the tag " + ChannelSupport.TAG + ", which jobs and channels need.",
+					"they leave no room for the tag " + ExtensionHost.TAG + ", which jobs and channels need.",
 					"Shorten or remove a tag, as all tags share " + InternalCluster.MAX_TAGS_BYTES + " bytes.");
 		}
 	}
@@ -88,7 +83,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		Channel channel = new Channel(this.host, metrics, this.peersWithChannels, settings, state, this::close);
 		// Reserve room for the channels tag before returning, so that tags which the
 		// application sets next cannot use it up.
-		this.channelSupport.setTagRequired(true);
+		this.host.setTagRequired(true);
 		this.runtime.execute(() -> open(channel));
 		return channel;
 	}
@@ -106,7 +101,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	}
 
 	private void open(Channel channel) {
-		this.channelSupport.setTagRequired(true);
+		this.host.setTagRequired(true);
 		if (this.channelsByName.isEmpty()) {
 			// Peers are tracked only while a channel is open, so collect them now.
 			this.host.members().stream().filter(this::isPeerWithChannels).forEach(this::addPeer);
@@ -114,7 +109,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		this.channelsByName.put(channel.name(), channel);
 		channel.open(this.topics);
 		this.host.members().forEach((member) -> channel.onMemberChanged(member, true));
-		this.channelSupport.announceTagChange();
+		this.host.announceTagChange();
 		if (!this.peersWithChannels.isEmpty()) {
 			channel.exchangeSoon();
 		}
@@ -137,8 +132,8 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		this.channelsByName.remove(channel.name(), channel);
 		if (this.channelsByName.isEmpty()) {
 			this.peersWithChannels.clear();
-			this.channelSupport.setTagRequired(false);
-			this.channelSupport.announceTagChange();
+			this.host.setTagRequired(false);
+			this.host.announceTagChange();
 		}
 	}
 
@@ -150,7 +145,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	@Override
 	public void onMemberChanged(ClusterMember member, boolean known) {
 		if (known && member.name().equals(this.localName)) {
-			this.channelSupport.announceTagChange();
+			this.host.announceTagChange();
 		}
 		else if (known && !this.channelsByName.isEmpty() && isPeerWithChannels(member)) {
 			boolean wasAlone = this.peersWithChannels.isEmpty();
@@ -203,7 +198,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 			}
 		}
 		catch (WireException ex) {
-			this.host.recordDrop(GossipDrop.CHANNEL_MESSAGE_INVALID);
+			this.host.recordInvalidChannelMessage();
 			logger.debug("A channel message cannot be decoded: {}", ex.getMessage());
 		}
 	}

@@ -3,7 +3,7 @@ package io.membership.channel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-import io.membership.internal.spi.ChannelSupport;
+import io.membership.internal.spi.ExtensionHost;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ public interface StateChannel extends AutoCloseable {
 	 * The tag by which a member announces that it supports channels. The cluster sets and
 	 * removes it, in addition to the tags of the application.
 	 */
-	String TAG = ChannelSupport.TAG;
+	String TAG = ExtensionHost.TAG;
 
 	/**
 	 * Returns the name of the channel.

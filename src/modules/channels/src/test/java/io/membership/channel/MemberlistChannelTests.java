@@ -14,7 +14,7 @@ import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.gossip.Broadcast;
 import io.membership.gossip.Memberlist;
-import io.membership.internal.spi.GossipDrop;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;

@@ -10,7 +10,7 @@ import io.membership.catalog.internal.replica.CatalogReplica;
 import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecordTests;
 import io.membership.catalog.internal.replica.OwnerUpdate;
-import io.membership.internal.spi.GossipDrop;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.simulation.LinkConditions;
 import org.assertj.core.api.Assertions;

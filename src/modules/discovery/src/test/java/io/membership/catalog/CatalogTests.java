@@ -11,7 +11,7 @@ import io.membership.Subscription;
 import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.channel.StateChannel;
-import io.membership.internal.spi.GossipDrop;
+import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.simulation.LinkConditions;

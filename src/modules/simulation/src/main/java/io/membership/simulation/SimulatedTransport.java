@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
@@ -17,7 +18,6 @@ import io.membership.internal.runtime.stream.ByteBudget;
 import io.membership.internal.runtime.stream.Connection;
 import io.membership.internal.runtime.stream.StreamEngine;
 import io.membership.internal.runtime.stream.StreamErrors;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 

@@ -9,13 +9,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.membership.Keyring;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.PacketCodec;

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.repository.ConfigurationMetadata.Property;
 import io.membership.spring.internal.spi.MeterDefinition;
-import io.membership.spring.internal.spi.MeterTag;
 import io.micrometer.core.instrument.Meter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -139,7 +138,7 @@ class DocumentationTests {
 		return "| `%s` | `%s` | %s | %s | %s |\n".formatted(meter.name(),
 				meter.prometheusName() + ((meter.type() == Meter.Type.TIMER) ? "_*" : ""),
 				meter.type().name().toLowerCase(Locale.ROOT),
-				meter.tags().stream().map(DocumentationTests::tag).collect(Collectors.joining("; ")),
+				meter.tags().entrySet().stream().map(DocumentationTests::tag).collect(Collectors.joining("; ")),
 				cell(meter.description()));
 	}
 
@@ -203,8 +202,8 @@ class DocumentationTests {
 		};
 	}
 
-	private static String tag(MeterTag tag) {
-		return "`" + tag.key() + "`" + (tag.values().isEmpty() ? "" : ": " + String.join(", ", tag.values()));
+	private static String tag(Map.Entry<String, List<String>> tag) {
+		return "`" + tag.getKey() + "`" + (tag.getValue().isEmpty() ? "" : ": " + String.join(", ", tag.getValue()));
 	}
 
 	private static String cell(String text) {

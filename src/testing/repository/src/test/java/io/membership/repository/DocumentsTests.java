@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 
 import io.membership.discovery.internal.registration.ApplicationService;
 import io.membership.spring.internal.spi.MeterDefinition;
-import io.membership.spring.internal.spi.MeterTag;
 import io.membership.spring.observation.DefaultMessageProcessObservationConvention;
 import io.membership.spring.observation.DefaultMessageSendObservationConvention;
 import io.membership.spring.observation.MembershipObservation;
@@ -125,7 +124,7 @@ class DocumentsTests {
 		// a map of groups in Boot's metadata
 		known.add("management.endpoint.health.group.readiness.include");
 		AllMeters.list().stream().map(MeterDefinition::name).forEach(known::add);
-		AllMeters.list().stream().flatMap((meter) -> meter.tags().stream()).map(MeterTag::key).forEach(known::add);
+		AllMeters.list().stream().flatMap((meter) -> meter.tags().keySet().stream()).forEach(known::add);
 		known.add(MembershipObservation.LowCardinalityKey.CLUSTER.asString());
 		ConfigurationMetadata.properties().forEach((property) -> known.add(property.name()));
 		known.add(ApplicationService.MANAGEMENT_PORT_KEY);

@@ -17,8 +17,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.membership.spring.internal.handler.HandlerLoggingScope;
 import io.membership.spring.internal.lifecycle.MembershipLeaveLifecycle;
-import io.membership.spring.internal.spi.HandlerLoggingScope;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +48,9 @@ class ModuleArchitectureTests {
 	/** Like the core, their beans also work without Spring. */
 	private static final Set<String> PACKAGES_WITHOUT_SPRING = Set.of("io.membership.agent.internal",
 			"io.membership.catalog", "io.membership.catalog.internal", "io.membership.jobs");
+
+	/** Only in the seam because they share package-private code with its other types. */
+	private static final String MSGPACK_OF_THE_CORE = ".*\\.(MsgpackReader|MsgpackType|StructWriter)(\\$.*)?";
 
 	private static JavaClasses classes;
 
@@ -85,7 +88,7 @@ class ModuleArchitectureTests {
 
 	private static boolean isBehindTheSeam(JavaClass type) {
 		return isIn(type, "membership-core|membership-spring-boot-starter") && type.getName().contains(".internal.")
-				&& !type.getName().contains(".internal.spi.");
+				&& (!type.getName().contains(".internal.spi.") || type.getName().matches(MSGPACK_OF_THE_CORE));
 	}
 
 	private static boolean isIn(JavaClass type, String folders) {

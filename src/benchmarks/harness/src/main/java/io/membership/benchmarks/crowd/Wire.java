@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import io.membership.Keyring;
-import io.membership.internal.spi.DropReason;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;

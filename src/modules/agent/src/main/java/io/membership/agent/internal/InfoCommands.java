@@ -12,7 +12,6 @@ import com.google.re2j.PatternSyntaxException;
 import io.membership.ClusterMember;
 import io.membership.internal.spi.Coordinate;
 import io.membership.internal.spi.SafeText;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.spi.msgpack.StructReader;
 
@@ -42,8 +41,8 @@ final class InfoCommands {
 			return membersReply(filter.selectMatching(this.context.target().members()));
 		}
 		catch (PatternSyntaxException ex) {
-			throw new WireException(WireDrop.MALFORMED,
-					"a member filter is not valid RE2 syntax: " + SafeText.of(String.valueOf(ex.getMessage())));
+			throw WireException
+				.malformed("a member filter is not valid RE2 syntax: " + SafeText.of(String.valueOf(ex.getMessage())));
 		}
 	}
 

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.membership.ClusterMember;
-import io.membership.internal.spi.RegexCost;
+import io.membership.internal.spi.InternalCluster;
 
 /**
  * Selects members by expressions for their tags, status and name. An expression {@code e}
@@ -86,7 +86,7 @@ final class MemberFilter {
 	}
 
 	private static Pattern compileAnchored(String expression) {
-		if (!RegexCost.isCheap(expression)) {
+		if (!InternalCluster.isCheapFilter(expression)) {
 			throw new PatternSyntaxException("expression is too complex");
 		}
 		return Pattern.compile("^" + expression + "$");

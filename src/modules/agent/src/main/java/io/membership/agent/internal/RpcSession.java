@@ -9,10 +9,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.Addresses;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
-import io.membership.internal.spi.msgpack.MsgpackReader;
-import io.membership.internal.spi.msgpack.MsgpackType;
 import io.membership.internal.spi.msgpack.StructReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -107,7 +104,7 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 				if (value == null) {
 					break;
 				}
-				onHeaderOrBody(parseFields(value));
+				onHeaderOrBody(StructReader.ofMap(value));
 			}
 		}
 		catch (IOException | RuntimeException ex) {
@@ -115,20 +112,6 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		}
 		this.channel.config().setAutoRead(!this.requestInProgress && this.channel.isWritable());
 		updateRequestTimer();
-	}
-
-	/**
-	 * Reads the header or body of a request. Commands read only the fields that they
-	 * need, in any order, so the array form of a struct is rejected.
-	 * @param value the bytes of one complete msgpack value
-	 * @return its fields
-	 * @throws WireException if the value is not a struct
-	 */
-	static StructReader parseFields(byte[] value) throws WireException {
-		if (MsgpackType.of(value[0]) == MsgpackType.ARRAY) {
-			throw new WireException(WireDrop.MALFORMED, "malformed request: not a map");
-		}
-		return new MsgpackReader(value, 0, value.length).struct();
 	}
 
 	private void onHeaderOrBody(StructReader value) throws IOException {

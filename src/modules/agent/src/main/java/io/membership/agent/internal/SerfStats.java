@@ -16,20 +16,21 @@ final class SerfStats {
 
 	static Map<String, String> of(Cluster cluster) {
 		InternalCluster member = InternalCluster.of(cluster);
+		InternalCluster.Stats current = member.stats();
 		Map<String, String> stats = new LinkedHashMap<>();
 		stats.put("members", Integer.toString(cluster.allMembers().size()));
 		stats.put("failed", Integer.toString(member.count(MemberStatus.FAILED)));
 		stats.put("left", Integer.toString(member.count(MemberStatus.LEFT)));
 		stats.put("health_score", Integer.toString(cluster.memberlist().healthScore()));
-		stats.put("member_time", Long.toUnsignedString(member.stat("member_time")));
-		stats.put("event_time", Long.toUnsignedString(member.stat("event_time")));
-		stats.put("query_time", Long.toUnsignedString(member.stat("query_time")));
-		stats.put("intent_queue", Long.toString(member.stat("intent_queue")));
-		stats.put("event_queue", Long.toString(member.stat("event_queue")));
-		stats.put("query_queue", Long.toString(member.stat("query_queue")));
+		stats.put("member_time", Long.toUnsignedString(current.memberTime()));
+		stats.put("event_time", Long.toUnsignedString(current.eventTime()));
+		stats.put("query_time", Long.toUnsignedString(current.queryTime()));
+		stats.put("intent_queue", Long.toString(current.intentQueue()));
+		stats.put("event_queue", Long.toString(current.eventQueue()));
+		stats.put("query_queue", Long.toString(current.queryQueue()));
 		stats.put("encrypted", Boolean.toString(!cluster.memberlist().keyring().isEmpty()));
 		if (cluster.config().coordinates()) {
-			stats.put("coordinate_resets", Long.toString(member.stat("coordinate_resets")));
+			stats.put("coordinate_resets", Long.toString(current.coordinateResets()));
 		}
 		return Collections.unmodifiableMap(stats);
 	}

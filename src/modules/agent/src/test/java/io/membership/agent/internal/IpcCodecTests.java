@@ -38,28 +38,28 @@ class IpcCodecTests {
 
 	@Test
 	void textMayComeAsBinAndBytesAsStr() throws IOException {
-		StructReader fields = RpcSession.parseFields(HexFormat.of().parseHex("82a14ec40161a150a162"));
+		StructReader fields = StructReader.ofMap(HexFormat.of().parseHex("82a14ec40161a150a162"));
 		assertThat(fields.text("N")).isEqualTo("a");
 		assertThat(fields.bytes("P")).containsExactly('b');
 	}
 
 	@Test
 	void nilIsTheZeroValue() throws IOException {
-		StructReader fields = RpcSession.parseFields(HexFormat.of().parseHex("81a161c0"));
+		StructReader fields = StructReader.ofMap(HexFormat.of().parseHex("81a161c0"));
 		assertThat(fields.text("a")).isEmpty();
 		assertThat(WireBytes.orEmpty(fields.bytes("a"))).isEmpty();
 		assertThat(fields.bool("a")).isFalse();
 		assertThat(fields.u64("a")).isZero();
 		assertThat(fields.texts("a")).isEmpty();
 		assertThat(fields.textMap("a")).isEmpty();
-		assertThat(RpcSession.parseFields(new byte[] { (byte) 0xc0 }).text("a")).isEmpty();
+		assertThat(StructReader.ofMap(new byte[] { (byte) 0xc0 }).text("a")).isEmpty();
 	}
 
 	@Test
 	void aValueThatIsNotAStructIsRejected() {
 		for (String hex : List.of("01", "a161", "9101", "8101a161", "d40100")) {
 			assertThatExceptionOfType(WireException.class)
-				.isThrownBy(() -> RpcSession.parseFields(HexFormat.of().parseHex(hex)))
+				.isThrownBy(() -> StructReader.ofMap(HexFormat.of().parseHex(hex)))
 				.as(hex);
 		}
 	}

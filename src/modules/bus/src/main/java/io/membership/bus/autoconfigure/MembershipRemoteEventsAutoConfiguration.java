@@ -16,12 +16,12 @@ import io.membership.bus.internal.cache.MissedEvictionDetector;
 import io.membership.bus.internal.properties.RemoteEventsProperties;
 import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.internal.spi.ApplicationScope;
-import io.membership.spring.internal.spi.ClusterNameTag;
 import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.spring.internal.spi.ConditionalOnSwitch;
 import io.membership.spring.internal.spi.MessageObserver;
+import io.membership.spring.internal.spi.MeterRegistrar;
 import io.membership.spring.internal.spi.PayloadConverter;
+import io.membership.spring.internal.spi.PropertyValues;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -76,7 +76,7 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	@Bean
 	DefaultClusterCaches membershipListedCaches(RemoteEventsProperties properties, Environment environment,
 			ObjectProvider<RemoteEvents> events) {
-		String scope = ApplicationScope.resolve(properties.cacheScope(), environment, "application");
+		String scope = PropertyValues.resolveScope(properties.cacheScope(), environment, "application");
 		return new DefaultClusterCaches(scope, properties.caches(), (event) -> events.getObject().sendEviction(event),
 				AfterCommit::updateCacheAtTheEnd);
 	}
@@ -118,7 +118,7 @@ public final class MembershipRemoteEventsAutoConfiguration {
 
 		@Bean
 		CacheMeters membershipCacheMeters(DefaultClusterCaches caches, ClusterRuntime member) {
-			return new CacheMeters(caches, ClusterNameTag.of(member));
+			return new CacheMeters(caches, MeterRegistrar.tagsOf(member));
 		}
 
 	}

@@ -5,7 +5,7 @@ import java.util.Set;
 import io.membership.bus.ClusterRefreshEvent;
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
-import io.membership.internal.spi.TraceParent;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.WireException;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.internal.spi.PayloadConverter;
@@ -51,7 +51,8 @@ final class EventFormat {
 					"A remote event of " + body.length + " bytes is over the limit of " + MAX_EVENT_BYTES + " bytes");
 		}
 		String type = eventClass.getName().replace(CACHE_PACKAGE, CACHE_PACKAGE_ON_WIRE);
-		return new ByteWriter().text((TraceParent.validOrNull(traceParent) != null) ? type + " " + traceParent : type)
+		return new ByteWriter()
+			.text((InternalCluster.validTraceParent(traceParent) != null) ? type + " " + traceParent : type)
 			.raw(body)
 			.toByteArray();
 	}
@@ -67,7 +68,7 @@ final class EventFormat {
 		Class<?> type = types.find(header[0].replace(CACHE_PACKAGE_ON_WIRE, CACHE_PACKAGE));
 		return new Decoded(header[0],
 				(type != null) ? payloadsFor(type).decodeRequired(in.readRemaining(), type) : null,
-				(header.length > 1) ? TraceParent.validOrNull(header[1]) : null);
+				(header.length > 1) ? InternalCluster.validTraceParent(header[1]) : null);
 	}
 
 	/**

@@ -2,10 +2,10 @@ package io.membership.channel.autoconfigure;
 
 import io.membership.channel.internal.map.DefaultReplicatedMaps;
 import io.membership.channel.internal.properties.MapsProperties;
-import io.membership.spring.internal.spi.ApplicationScope;
 import io.membership.spring.internal.spi.ContextSubscriber;
 import io.membership.spring.internal.spi.LocalNode;
 import io.membership.spring.internal.spi.PayloadConverter;
+import io.membership.spring.internal.spi.PropertyValues;
 
 import org.springframework.context.ApplicationContext;
 
@@ -21,7 +21,7 @@ final class MapEventPublisher extends ContextSubscriber {
 		super(context);
 		MapsProperties properties = MapsProperties.of(context.getEnvironment());
 		this.maps = new DefaultReplicatedMaps(node.membership(), payloads,
-				ApplicationScope.resolve(properties.scope(), context.getEnvironment(), ""),
+				PropertyValues.resolveScope(properties.scope(), context.getEnvironment(), ""),
 				properties.tombstoneTimeout(), (event) -> publish(node, event));
 		addSubscription(this.maps.pauseEvents());
 	}

@@ -7,17 +7,14 @@ import io.membership.channel.internal.actuate.ChannelsEndpointContributor;
 import io.membership.channel.internal.metrics.StateMeters;
 import io.membership.channel.internal.metrics.TopicMeters;
 import io.membership.gossip.MemberlistConfig;
-import io.membership.internal.spi.Exposure;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
-import io.membership.spring.internal.spi.ClusterNameTag;
 import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.spring.internal.spi.LifecyclePhases;
-import io.membership.spring.internal.spi.MemberLeave;
+import io.membership.spring.internal.spi.MeterRegistrar;
 import io.membership.spring.internal.spi.PayloadConverter;
 import io.micrometer.core.instrument.MeterRegistry;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -63,21 +60,20 @@ public final class MembershipChannelsAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	StateWait membershipChannelStateWait(ClusterRuntime runtime, ObjectProvider<MemberLeave> leaves,
-			MapEventPublisher publisher) {
+	StateWait membershipChannelStateWait(ClusterRuntime runtime, MapEventPublisher publisher) {
 		InternalChannels channels = InternalChannels.of(Channels.of(runtime.node().membership()));
 		channels.setLeaveTimeout(runtime.leaveTimeout());
 		// With memberlist's protocol, a member normally leaves as soon as the shutdown
 		// begins. Postpone that, or the changes of the remaining work would be lost.
-		leaves.ifAvailable((leave) -> leave.postponeIf(channels::hasChannelOffEventLoop));
-		return new StateWait(channels, publisher.maps(), runtime.waitsForJoin()
-				|| isAlone(InternalMemberlist.of(runtime.node().membership().memberlist()).config()));
+		runtime.postponeLeaveIf(channels::hasChannelOffEventLoop);
+		return new StateWait(runtime, channels, publisher.maps(),
+				runtime.waitsForJoin() || isAlone(runtime.node().memberlist()));
 	}
 
 	/** Such a member, as in a test, has no join to wait for, but only its loaders. */
-	private static boolean isAlone(MemberlistConfig config) {
-		return config.seeds().addresses().isEmpty() && config.seeds().provider() == null
-				&& Exposure.isOnOneMachine(config);
+	private static boolean isAlone(InternalMemberlist member) {
+		MemberlistConfig config = member.config();
+		return config.seeds().addresses().isEmpty() && config.seeds().provider() == null && member.isOnOneMachine();
 	}
 
 	@Bean
@@ -102,13 +98,13 @@ public final class MembershipChannelsAutoConfiguration {
 		@Bean
 		TopicMeters membershipTopicMeters(ClusterRuntime runtime) {
 			return new TopicMeters(InternalChannels.of(Channels.of(runtime.node().membership())).metrics(),
-					ClusterNameTag.of(runtime));
+					MeterRegistrar.tagsOf(runtime));
 		}
 
 		@Bean
 		StateMeters membershipStateMeters(ClusterRuntime runtime, MapEventPublisher publisher) {
 			return new StateMeters(InternalChannels.of(Channels.of(runtime.node().membership())), publisher.maps(),
-					ClusterNameTag.of(runtime));
+					MeterRegistrar.tagsOf(runtime));
 		}
 
 	}

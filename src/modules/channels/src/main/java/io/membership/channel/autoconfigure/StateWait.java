@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.map.DefaultReplicatedMaps;
-import io.membership.spring.internal.spi.StartupWait;
+import io.membership.spring.internal.spi.ClusterRuntime;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -21,6 +21,8 @@ import org.springframework.context.event.SmartApplicationListener;
  */
 final class StateWait implements SmartApplicationListener, AopInfrastructureBean {
 
+	private final ClusterRuntime runtime;
+
 	private final InternalChannels channels;
 
 	private final DefaultReplicatedMaps maps;
@@ -30,7 +32,8 @@ final class StateWait implements SmartApplicationListener, AopInfrastructureBean
 	/** Distinguishes the startup from a later change of the readiness. */
 	private final AtomicBoolean becomingReady = new AtomicBoolean();
 
-	StateWait(InternalChannels channels, DefaultReplicatedMaps maps, boolean enabled) {
+	StateWait(ClusterRuntime runtime, InternalChannels channels, DefaultReplicatedMaps maps, boolean enabled) {
+		this.runtime = runtime;
 		this.maps = maps;
 		this.channels = channels;
 		this.enabled = enabled;
@@ -68,11 +71,11 @@ final class StateWait implements SmartApplicationListener, AopInfrastructureBean
 
 	void await() {
 		if (this.enabled) {
-			Runnable fetchWait = () -> StartupWait.await(this.channels.whenFetched());
+			Runnable fetchWait = () -> this.runtime.awaitDuringStartup(this.channels.whenFetched());
 			this.maps.blockOnCreate(fetchWait);
 			fetchWait.run();
 			CompletableFuture<?> loaded = this.maps.load();
-			StartupWait.await(loaded);
+			this.runtime.awaitDuringStartup(loaded);
 			// Throws the exception of a loader, which the wait ignores.
 			loaded.join();
 		}

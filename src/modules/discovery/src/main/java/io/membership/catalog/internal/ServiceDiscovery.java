@@ -101,7 +101,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 		CatalogView view = new CatalogView(runtime, this.config.preservation(), self, stalled);
 		CatalogReplica replica = new CatalogReplica(self, runtime, this.config.limits(),
 				this.cluster.memory().share(MemoryBudget.Use.SERVICES), this.metrics::increment,
-				this.cluster.memberlist()::recordDrop, view);
+				this.cluster.memberlist()::recordInvalidCatalogUpdate, view);
 		LocalServiceState local = new LocalServiceState(runtime, this.config.limits());
 		Maintenances maintenances = local.maintenances();
 		Map<String, Maintenances.Active> resumed = (before != null) ? before.maintenances().snapshot() : Map.of();

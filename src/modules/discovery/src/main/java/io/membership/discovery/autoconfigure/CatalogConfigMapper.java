@@ -10,8 +10,7 @@ import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.internal.consul.ConsulCatalogBackend;
 import io.membership.catalog.internal.consul.ConsulConfig;
 import io.membership.discovery.internal.properties.MembershipServicesProperties;
-import io.membership.gossip.MemberlistConfig;
-import io.membership.internal.spi.Exposure;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.SettingRules;
 
 import org.springframework.util.StringUtils;
@@ -45,14 +44,15 @@ final class CatalogConfigMapper {
 	 * Refuses to register in Consul the loopback address that a member has only because
 	 * it lacks a key. Consul's clients on other hosts would call their own machine.
 	 */
-	static void requireAddressForConsul(MembershipServicesProperties properties, MemberlistConfig member) {
-		boolean loopbackByDefault = Exposure.isConfined(member) && member.network().bindAddress() == null
-				&& member.network().advertiseAddress() == null;
+	static void requireAddressForConsul(MembershipServicesProperties properties, InternalMemberlist member) {
+		boolean loopbackByDefault = member.isConfined() && member.config().network().bindAddress() == null
+				&& member.config().network().advertiseAddress() == null;
 		if (loopbackByDefault && StringUtils.hasText(properties.consul().url())
 				&& !StringUtils.hasText(properties.registration().address())) {
 			throw new ConfigException("encryption.keys",
 					"there is neither a key nor TLS, so this member would register its loopback address in Consul.",
-					Exposure.ADVICE + " If all callers are on this machine, set membership.bind-address=127.0.0.1.");
+					InternalMemberlist.CONFINEMENT_ADVICE
+							+ " If all callers are on this machine, set membership.bind-address=127.0.0.1.");
 		}
 	}
 

@@ -1,8 +1,8 @@
 package io.membership.discovery.autoconfigure;
 
 import io.membership.discovery.internal.actuate.ServiceMeters;
-import io.membership.spring.internal.spi.ClusterNameTag;
 import io.membership.spring.internal.spi.ClusterRuntime;
+import io.membership.spring.internal.spi.MeterRegistrar;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -26,7 +26,7 @@ public final class MembershipServicesMetricsAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	ServiceMeters membershipServiceMeters(CatalogRuntime runtime, ClusterRuntime member) {
-		return new ServiceMeters(runtime.discovery().metrics(), ClusterNameTag.of(member));
+		return new ServiceMeters(runtime.discovery().metrics(), MeterRegistrar.tagsOf(member));
 	}
 
 }

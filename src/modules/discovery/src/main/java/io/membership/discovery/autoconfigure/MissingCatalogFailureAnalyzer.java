@@ -10,7 +10,6 @@ import io.membership.spring.internal.spi.PropertyValues;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.Ordered;
@@ -57,8 +56,7 @@ final class MissingCatalogFailureAnalyzer extends AbstractFailureAnalyzer<NoSuch
 				return property;
 			}
 		}
-		String protocol = Binder.get(this.environment).bind("membership.protocol", String.class).orElse("serf");
-		return "memberlist".equalsIgnoreCase(protocol.strip()) ? "membership.protocol" : null;
+		return PropertyValues.usesSerf(this.environment) ? null : "membership.protocol";
 	}
 
 }

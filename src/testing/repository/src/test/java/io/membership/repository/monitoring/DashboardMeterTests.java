@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import io.membership.repository.AllMeters;
 import io.membership.spring.internal.metrics.ClusterMeters;
 import io.membership.spring.internal.spi.MeterDefinition;
-import io.membership.spring.internal.spi.MeterTag;
 import io.membership.testing.PrometheusQuery;
 import io.micrometer.core.instrument.Meter;
 import org.junit.jupiter.api.Tag;
@@ -51,8 +50,9 @@ class DashboardMeterTests {
 			while (series.find()) {
 				Map<String, List<String>> tags = METERS.get(series.group(1))
 					.tags()
+					.entrySet()
 					.stream()
-					.collect(Collectors.toMap((tag) -> tag.key().replace('.', '_'), MeterTag::values));
+					.collect(Collectors.toMap((tag) -> tag.getKey().replace('.', '_'), Map.Entry::getValue));
 				Matcher matcher = MATCHER.matcher((series.group(2) != null) ? series.group(2) : "");
 				while (matcher.find()) {
 					if (!Set.of("job", "instance", "cluster", "membership_cluster").contains(matcher.group(1))) {
@@ -70,8 +70,7 @@ class DashboardMeterTests {
 
 	@Test
 	void noTagHasTheNameOfACommonTargetLabel() {
-		assertThat(AllMeters.list()).flatExtracting(MeterDefinition::tags)
-			.extracting(MeterTag::key)
+		assertThat(AllMeters.list()).flatExtracting((meter) -> meter.tags().keySet())
 			.doesNotContain("app", "application", "cluster", "container", "endpoint", "env", "instance", "job",
 					"member", "name", "namespace", "node", "pod", "region", "service", "zone");
 	}

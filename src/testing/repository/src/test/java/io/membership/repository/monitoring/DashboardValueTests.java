@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import io.membership.gossip.internal.MemberlistMetrics.QueueKind;
 import io.membership.repository.AllMeters;
 import io.membership.spring.internal.spi.MeterDefinition;
-import io.membership.spring.internal.spi.MeterTag;
 import io.membership.testing.JsonApi;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.PrometheusQuery;
@@ -241,9 +240,9 @@ class DashboardValueTests {
 
 	private static List<String> labels(MeterDefinition meter, Member member) {
 		Tags open = Tags.empty();
-		for (MeterTag tag : meter.tags()) {
-			if (tag.values().isEmpty()) {
-				open = open.and(tag.key(), meter.name().endsWith(".info") ? "node-" + member.instance() : "billing");
+		for (Map.Entry<String, List<String>> tag : meter.tags().entrySet()) {
+			if (tag.getValue().isEmpty()) {
+				open = open.and(tag.getKey(), meter.name().endsWith(".info") ? "node-" + member.instance() : "billing");
 			}
 		}
 		return meter.tagCombinations()

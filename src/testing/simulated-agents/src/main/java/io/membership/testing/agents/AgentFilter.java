@@ -3,7 +3,7 @@ package io.membership.testing.agents;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-import io.membership.internal.spi.ChannelSupport;
+import io.membership.gossip.internal.ChannelSupport;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;

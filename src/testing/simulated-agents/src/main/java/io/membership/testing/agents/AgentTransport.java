@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 import io.membership.gossip.MemberlistConfig;
+import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportHandler;
-import io.membership.internal.spi.DropReason;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.CodecSettings;

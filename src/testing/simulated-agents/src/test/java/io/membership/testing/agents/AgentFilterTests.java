@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-import io.membership.internal.spi.ChannelSupport;
+import io.membership.gossip.internal.ChannelSupport;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;

@@ -14,7 +14,7 @@ import java.util.List;
 
 import io.membership.gossip.CidrBlock;
 import io.membership.internal.spi.DaemonThreads;
-import io.membership.internal.spi.InterfaceAddresses;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -95,7 +95,7 @@ final class MdnsAnnouncement implements AutoCloseable {
 			throw new IOException("no network interface has the advertised address " + advertised.getHostAddress()
 					+ "; name the interface to announce on");
 		}
-		return InterfaceAddresses.of(where)
+		return InternalMemberlist.addressesOf(where)
 			.stream()
 			.filter((address) -> address.getClass() == advertised.getClass())
 			.findFirst()

@@ -4,7 +4,6 @@ import java.util.List;
 
 import io.membership.spring.internal.spi.MeterDefinition;
 import io.membership.spring.internal.spi.MeterRegistrar;
-import io.membership.spring.internal.spi.MeterTag;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -14,10 +13,11 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 /** Binds the meters of cluster-wide cache eviction. */
 public final class CacheMeters implements MeterBinder, AopInfrastructureBean {
 
-	private static final MeterDefinition CLEARS = MeterDefinition.counter("membership.cache.clears", null,
-			"Times that this member cleared its listed caches because it may have missed an eviction, "
-					+ "or sent or received an eviction that clears a cache because its key is not supported.",
-			MeterTag.of("reason", ClearReason.class));
+	private static final MeterDefinition CLEARS = MeterDefinition
+		.counter("membership.cache.clears", null,
+				"Times that this member cleared its listed caches because it may have missed an eviction, "
+						+ "or sent or received an eviction that clears a cache because its key is not supported.")
+		.withTag("reason", ClearReason.class);
 
 	/** The meters that this class binds. */
 	public static final List<MeterDefinition> DEFINITIONS = List.of(CLEARS);
@@ -35,7 +35,7 @@ public final class CacheMeters implements MeterBinder, AopInfrastructureBean {
 	public void bindTo(MeterRegistry registry) {
 		MeterRegistrar registrar = new MeterRegistrar(registry, this.commonTags);
 		for (ClearReason reason : ClearReason.values()) {
-			registrar.counter(CLEARS, Tags.of("reason", MeterTag.valueOf(reason)), this.caches,
+			registrar.counter(CLEARS, MeterRegistrar.tag("reason", reason), this.caches,
 					(counted) -> counted.clearCount(reason));
 		}
 	}

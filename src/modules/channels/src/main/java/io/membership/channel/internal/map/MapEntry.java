@@ -5,7 +5,6 @@ import java.util.Arrays;
 
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 
@@ -103,7 +102,7 @@ record MapEntry(String key, long timestamp, int writer, long deadline, int size,
 		byte[] encoded = (in.boundedVarint(1) == 1) ? in.bytes(MAX_BYTES - keyBytes.length) : null;
 		if (remaining < ((encoded != null) ? -1 : 0) || remaining > MAX_DURATION_MILLIS
 				|| !Arrays.equals(utf8(key), keyBytes)) {
-			throw new WireException(WireDrop.MALFORMED, "invalid key or duration");
+			throw WireException.malformed("invalid key or duration");
 		}
 		if (encoded == null) {
 			return new MapEntry(key, timestamp, writer, now + Math.min(remaining, retentionMillis), keyBytes.length,

@@ -9,7 +9,6 @@ import io.membership.channel.internal.map.DefaultReplicatedMaps;
 import io.membership.channel.internal.map.MapStatus;
 import io.membership.spring.internal.spi.MeterDefinition;
 import io.membership.spring.internal.spi.MeterRegistrar;
-import io.membership.spring.internal.spi.MeterTag;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -19,23 +18,29 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 /** Binds the meters of each channel and map, including those that are opened later. */
 public final class StateMeters implements MeterBinder, AopInfrastructureBean {
 
-	private static final MeterDefinition CAUGHT_UP = MeterDefinition.gauge("membership.channel.caught.up", null,
-			"1 if a state channel, such as that of a map, has the cluster's state, and otherwise 0.",
-			MeterTag.of("channel"));
+	private static final MeterDefinition CAUGHT_UP = MeterDefinition
+		.gauge("membership.channel.caught.up", null,
+				"1 if a state channel, such as that of a map, has the cluster's state, and otherwise 0.")
+		.withTag("channel");
 
-	private static final MeterDefinition STATE_SIZE = MeterDefinition.gauge("membership.channel.size", "bytes",
-			"Size of a channel's state. NaN for an application's own state that has a digest.", MeterTag.of("channel"));
+	private static final MeterDefinition STATE_SIZE = MeterDefinition
+		.gauge("membership.channel.size", "bytes",
+				"Size of a channel's state. NaN for an application's own state that has a digest.")
+		.withTag("channel");
 
-	private static final MeterDefinition ENTRIES = MeterDefinition.gauge("membership.map.entries", null,
-			"Values in this member's copy of a replicated map.", MeterTag.of("map"));
+	private static final MeterDefinition ENTRIES = MeterDefinition
+		.gauge("membership.map.entries", null, "Values in this member's copy of a replicated map.")
+		.withTag("map");
 
 	private static final MeterDefinition USAGE = MeterDefinition.gauge("membership.map.usage", null,
-			"Estimated memory of a map, divided by the limit of all maps. At a sum of 1, writes that add data fail.",
-			MeterTag.of("map"));
+			"Estimated memory of a map, divided by the limit of all maps. At a sum of 1, writes that add data fail.")
+		.withTag("map");
 
-	private static final MeterDefinition IGNORED = MeterDefinition.counter("membership.map.ignored", null,
-			"Received entries that this member could not decode, or refused as invalid or for lack of memory.",
-			MeterTag.of("map"), MeterTag.of("reason", "undecodable", "refused"));
+	private static final MeterDefinition IGNORED = MeterDefinition
+		.counter("membership.map.ignored", null,
+				"Received entries that this member could not decode, or refused as invalid or for lack of memory.")
+		.withTag("map")
+		.withTag("reason", "undecodable", "refused");
 
 	/** The definitions, from which the reference documentation is generated. */
 	public static final List<MeterDefinition> DEFINITIONS = List.of(CAUGHT_UP, STATE_SIZE, ENTRIES, USAGE, IGNORED);

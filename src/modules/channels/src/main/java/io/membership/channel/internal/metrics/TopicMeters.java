@@ -7,7 +7,6 @@ import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.TopicMetrics.Counter;
 import io.membership.spring.internal.spi.MeterDefinition;
 import io.membership.spring.internal.spi.MeterRegistrar;
-import io.membership.spring.internal.spi.MeterTag;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -22,8 +21,8 @@ public final class TopicMeters implements MeterBinder, AopInfrastructureBean {
 
 	private static final MeterDefinition UNDELIVERED = MeterDefinition.counter("membership.topic.undelivered", null,
 			"Reliable messages, such as remote events, that were lost on their way to this member, refused because "
-					+ "its send queue was full, or abandoned because it stopped before all members had acknowledged them.",
-			MeterTag.of("reason", "lost", "refused", "abandoned"));
+					+ "its send queue was full, or abandoned because it stopped before all members had acknowledged them.")
+		.withTag("reason", "lost", "refused", "abandoned");
 
 	private static final MeterDefinition BACK_PRESSURE = MeterDefinition.counter("membership.topic.back.pressure",
 			"seconds", "Time during which this member's messages waited for slow receivers, summed over all topics.");

@@ -7,7 +7,6 @@ import java.util.Map;
 import io.membership.catalog.internal.replica.OwnerRecord.Version;
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 
 /**
@@ -36,7 +35,7 @@ final class CatalogDigest {
 	static Map<String, Version> decode(byte[] digest) throws WireException {
 		ByteReader in = new ByteReader(digest, 0);
 		if (in.u8() != FORMAT_VERSION) {
-			throw new WireException(WireDrop.VERSION_INVALID, "unsupported digest version");
+			throw WireException.invalidVersion("unsupported digest version");
 		}
 		Map<String, Version> versions = new HashMap<>();
 		while (!in.isAtEnd()) {

@@ -19,13 +19,10 @@ import io.membership.catalog.ServiceEntry;
 import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.channel.StateChannel;
 import io.membership.channel.internal.SizedState;
-import io.membership.internal.spi.DropReason;
-import io.membership.internal.spi.GossipDrop;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.SafeText;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -75,7 +72,7 @@ public final class CatalogReplica implements SizedState {
 
 	private final Consumer<Counter> counters;
 
-	private final Consumer<DropReason> dropCounter;
+	private final Runnable dropCounter;
 
 	private OwnerRecord localRecord;
 
@@ -95,7 +92,7 @@ public final class CatalogReplica implements SizedState {
 	private @Nullable StateChannel channel;
 
 	public CatalogReplica(String localMemberName, NodeRuntime runtime, CatalogConfig.Limits limits,
-			MemoryBudget.Share memory, Consumer<Counter> counters, Consumer<DropReason> dropCounter, CatalogView view) {
+			MemoryBudget.Share memory, Consumer<Counter> counters, Runnable dropCounter, CatalogView view) {
 		this.view = view;
 		this.localMemberName = localMemberName;
 		this.runtime = runtime;
@@ -173,17 +170,17 @@ public final class CatalogReplica implements SizedState {
 	}
 
 	private void onUpdateRejected(WireException problem) {
-		if (problem.reason() == WireDrop.TOO_LARGE) {
+		if (problem.isTooLarge()) {
 			this.overflow.reportLimitExceeded(String.valueOf(problem.getMessage()));
 			return;
 		}
-		this.dropCounter.accept(GossipDrop.CATALOG_UPDATE_INVALID);
+		this.dropCounter.run();
 		logger.debug("Rejected a catalog update: {}", problem.getMessage());
 	}
 
 	private void mergeUpdate(OwnerUpdate update, boolean single) {
 		if (update.epoch() > (this.runtime.wallClock().toEpochMilli() + MAX_CLOCK_AHEAD_MILLIS) << EPOCH_RANDOM_BITS) {
-			onUpdateRejected(new WireException(WireDrop.MALFORMED, "its timestamp is more than 100 years ahead"));
+			onUpdateRejected(WireException.malformed("its timestamp is more than 100 years ahead"));
 			return;
 		}
 		if (update.owner().equals(this.localMemberName)) {

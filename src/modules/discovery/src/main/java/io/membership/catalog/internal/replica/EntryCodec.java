@@ -13,7 +13,6 @@ import io.membership.catalog.ServiceEntry;
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
 import io.membership.internal.spi.SafeText;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 
 /**
@@ -68,7 +67,7 @@ public final class EntryCodec {
 			metadata.put(key, readInternedText(in));
 		}
 		if (id.isEmpty() || name.isEmpty()) {
-			throw new WireException(WireDrop.MALFORMED, "service without id or name");
+			throw WireException.malformed("service without id or name");
 		}
 		// A later version may define a status worse than critical; treat it as critical.
 		HealthStatus status = STATUSES_BY_ORDINAL[Math.min(health, STATUSES_BY_ORDINAL.length - 1)];

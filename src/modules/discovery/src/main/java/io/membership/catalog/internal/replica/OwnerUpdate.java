@@ -9,7 +9,6 @@ import io.membership.catalog.CatalogConfig;
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
 import io.membership.internal.spi.SafeText;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 
 /**
@@ -95,7 +94,7 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 		try {
 			ByteReader in = new ByteReader(bytes, 0);
 			if (in.u8() != FORMAT_VERSION) {
-				throw new WireException(WireDrop.VERSION_INVALID, "unsupported catalog version");
+				throw WireException.invalidVersion("unsupported catalog version");
 			}
 			while (!in.isAtEnd()) {
 				Raw raw = Raw.readFrom(in);
@@ -146,18 +145,18 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 		OwnerUpdate toValidatedUpdate(CatalogConfig.Limits limits) throws WireException {
 			if (this.epoch < 0 || this.sequence < 0 || this.owner.isEmpty()
 					|| this.owner.length() > MAX_OWNER_NAME_LENGTH) {
-				throw new WireException(WireDrop.MALFORMED, "owner, epoch or sequence out of range");
+				throw WireException.malformed("owner, epoch or sequence out of range");
 			}
 			if (this.manifestDeltas.length > limits.services()
 					|| this.entryNumbers.length > this.manifestDeltas.length) {
-				throw new WireException(WireDrop.TOO_LARGE, this.manifestDeltas.length + " services of "
-						+ SafeText.of(this.owner) + " are over the limit of " + limits.services());
+				throw WireException.tooLarge(this.manifestDeltas.length + " services of " + SafeText.of(this.owner)
+						+ " are over the limit of " + limits.services());
 			}
 			long[] manifest = new long[this.manifestDeltas.length];
 			long last = 0;
 			for (int i = 0; i < manifest.length; i++) {
 				if (this.manifestDeltas[i] <= 0 || this.manifestDeltas[i] > this.sequence - last) {
-					throw new WireException(WireDrop.MALFORMED, "service sequence numbers are out of order or range");
+					throw WireException.malformed("service sequence numbers are out of order or range");
 				}
 				last += this.manifestDeltas[i];
 				manifest[i] = last;
@@ -167,13 +166,13 @@ public record OwnerUpdate(String owner, long epoch, long sequence, long[] manife
 			for (int i = 0; i < this.entryNumbers.length; i++) {
 				byte[] encoded = this.entries.get(i);
 				if (Arrays.binarySearch(manifest, this.entryNumbers[i]) < 0) {
-					throw new WireException(WireDrop.MALFORMED, "a service has an unlisted sequence number");
+					throw WireException.malformed("a service has an unlisted sequence number");
 				}
 				bytes += encoded.length;
 				if (encoded.length > limits.entryBytes() || bytes > limits.memberBytes()) {
-					throw new WireException(WireDrop.TOO_LARGE,
-							"the services of " + SafeText.of(this.owner) + " are over the limit of "
-									+ limits.memberBytes() + " bytes, or one is over " + limits.entryBytes());
+					throw WireException
+						.tooLarge("the services of " + SafeText.of(this.owner) + " are over the limit of "
+								+ limits.memberBytes() + " bytes, or one is over " + limits.entryBytes());
 				}
 				stored.add(new StoredEntry(this.entryNumbers[i], encoded, EntryCodec.decode(encoded)));
 			}

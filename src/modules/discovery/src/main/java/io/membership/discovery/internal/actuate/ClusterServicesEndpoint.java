@@ -15,9 +15,7 @@ import io.membership.discovery.internal.actuate.ClusterServicesDescriptor.LocalS
 import io.membership.discovery.internal.actuate.ClusterServicesDescriptor.ServiceDescriptor;
 import io.membership.discovery.internal.registration.UriHost;
 import io.membership.internal.spi.SafeText;
-import io.membership.spring.internal.spi.BadRequestException;
-import io.membership.spring.internal.spi.DurationField;
-import io.membership.spring.internal.spi.EndpointFutures;
+import io.membership.spring.internal.spi.EndpointOperations;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -128,18 +126,19 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 		try {
 			if (maintenance) {
 				Maintenance begun = new Maintenance((reason != null) ? reason : "",
-						DurationField.parse("timeToLive", timeToLive));
-				EndpointFutures.await((id != null) ? local.startMaintenance(id, begun) : local.startMaintenance(begun),
+						EndpointOperations.parseDuration("timeToLive", timeToLive));
+				EndpointOperations.await(
+						(id != null) ? local.startMaintenance(id, begun) : local.startMaintenance(begun),
 						OPERATION_TIMEOUT, FAILURE_MESSAGE);
 			}
 			else {
-				EndpointFutures.await((id != null) ? local.endMaintenance(id) : local.endMaintenance(),
+				EndpointOperations.await((id != null) ? local.endMaintenance(id) : local.endMaintenance(),
 						OPERATION_TIMEOUT, FAILURE_MESSAGE);
 			}
 			return true;
 		}
 		catch (IllegalArgumentException ex) {
-			throw new BadRequestException(String.valueOf(ex.getMessage()), List.of());
+			throw EndpointOperations.invalidRequest(ex);
 		}
 	}
 
@@ -165,12 +164,12 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 			ServiceDefinition service = new ServiceDefinition(id, (name != null) ? name : id,
 					StringUtils.hasText(address) ? UriHost.requireValidHost(address.strip()) : "", port,
 					(tags != null) ? tags : List.of(), parseMetadata(metadata));
-			EndpointFutures.await(this.discovery.local().register(ServiceRegistration.of(service)), OPERATION_TIMEOUT,
-					FAILURE_MESSAGE);
+			EndpointOperations.await(this.discovery.local().register(ServiceRegistration.of(service)),
+					OPERATION_TIMEOUT, FAILURE_MESSAGE);
 			return true;
 		}
 		catch (IllegalArgumentException ex) {
-			throw new BadRequestException(String.valueOf(ex.getMessage()), List.of());
+			throw EndpointOperations.invalidRequest(ex);
 		}
 	}
 
@@ -185,7 +184,7 @@ public final class ClusterServicesEndpoint implements AopInfrastructureBean {
 		if (!view.equals(LOCAL_VIEW) || this.discovery.local().service(id).isEmpty()) {
 			return false;
 		}
-		EndpointFutures.await(this.discovery.local().deregister(id), OPERATION_TIMEOUT, FAILURE_MESSAGE);
+		EndpointOperations.await(this.discovery.local().deregister(id), OPERATION_TIMEOUT, FAILURE_MESSAGE);
 		return true;
 	}
 

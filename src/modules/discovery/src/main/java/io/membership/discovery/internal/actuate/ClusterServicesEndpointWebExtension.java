@@ -2,7 +2,7 @@ package io.membership.discovery.internal.actuate;
 
 import java.util.List;
 
-import io.membership.spring.internal.spi.EndpointResponses;
+import io.membership.spring.internal.spi.EndpointOperations;
 import io.membership.spring.internal.spi.ErrorDescriptor;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,7 @@ public final class ClusterServicesEndpointWebExtension implements AopInfrastruct
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> view(@Selector String view, @Nullable String name,
 			@Nullable Boolean passing) {
-		return EndpointResponses.okOrNotFound(
+		return EndpointOperations.okOrNotFound(
 				() -> (name != null) ? this.endpoint.service(view, name, passing) : this.endpoint.view(view, passing));
 	}
 
@@ -58,7 +58,7 @@ public final class ClusterServicesEndpointWebExtension implements AopInfrastruct
 	@WriteOperation
 	public WebEndpointResponse<OperationResponseBody> maintain(boolean maintenance, @Nullable String id,
 			@Nullable String reason, @Nullable String timeToLive) {
-		return EndpointResponses.respondOrBadRequest(
+		return EndpointOperations.respondOrBadRequest(
 				() -> noContentOrNotFound(this.endpoint.maintain(maintenance, id, reason, timeToLive)));
 	}
 
@@ -107,7 +107,7 @@ public final class ClusterServicesEndpointWebExtension implements AopInfrastruct
 	public WebEndpointResponse<OperationResponseBody> register(@Selector String view, @Selector String id,
 			@Nullable String name, @Nullable String address, int port, @Nullable List<String> tags,
 			@Nullable List<String> metadata) {
-		return EndpointResponses.respondOrBadRequest(
+		return EndpointOperations.respondOrBadRequest(
 				() -> noContentOrNotFound(this.endpoint.register(view, id, name, address, port, tags, metadata)));
 	}
 
@@ -119,7 +119,7 @@ public final class ClusterServicesEndpointWebExtension implements AopInfrastruct
 	 */
 	@DeleteOperation
 	public WebEndpointResponse<OperationResponseBody> deregister(@Selector String view, @Selector String id) {
-		return EndpointResponses.respondOrBadRequest(() -> noContentOrNotFound(this.endpoint.deregister(view, id)));
+		return EndpointOperations.respondOrBadRequest(() -> noContentOrNotFound(this.endpoint.deregister(view, id)));
 	}
 
 	private static WebEndpointResponse<OperationResponseBody> noContentOrNotFound(boolean found) {

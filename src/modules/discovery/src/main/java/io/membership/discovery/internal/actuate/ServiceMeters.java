@@ -9,7 +9,6 @@ import io.membership.catalog.internal.CatalogMetrics.SyncKind;
 import io.membership.catalog.internal.CatalogMetrics.SyncOutcome;
 import io.membership.spring.internal.spi.MeterDefinition;
 import io.membership.spring.internal.spi.MeterRegistrar;
-import io.membership.spring.internal.spi.MeterTag;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -22,9 +21,10 @@ import org.springframework.aop.framework.AopInfrastructureBean;
  */
 public final class ServiceMeters implements MeterBinder, AopInfrastructureBean {
 
-	private static final MeterDefinition INSTANCES = MeterDefinition.gauge("membership.services.instances", null,
-			"Service instances of all members in this member's catalog, by health.",
-			MeterTag.of("status", HealthStatus.class));
+	private static final MeterDefinition INSTANCES = MeterDefinition
+		.gauge("membership.services.instances", null,
+				"Service instances of all members in this member's catalog, by health.")
+		.withTag("status", HealthStatus.class);
 
 	private static final MeterDefinition SYNC_FAILURES = MeterDefinition.counter("membership.services.sync.failures",
 			null, "Syncs of this member's services that failed because a catalog was unreachable or rejected a call.");
@@ -58,7 +58,7 @@ public final class ServiceMeters implements MeterBinder, AopInfrastructureBean {
 	public void bindTo(MeterRegistry meterRegistry) {
 		MeterRegistrar registry = new MeterRegistrar(meterRegistry, this.commonTags);
 		for (HealthStatus status : HealthStatus.values()) {
-			registry.gauge(INSTANCES, Tags.of("status", MeterTag.valueOf(status)), this.metrics,
+			registry.gauge(INSTANCES, MeterRegistrar.tag("status", status), this.metrics,
 					(now) -> now.instanceCount(status));
 		}
 		registry.gauge(FULL_SYNC_AGE, Tags.empty(), this.metrics, ServiceMeters::fullSyncAgeSeconds);

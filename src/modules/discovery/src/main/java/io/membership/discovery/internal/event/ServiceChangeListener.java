@@ -9,7 +9,6 @@ import io.membership.cluster.Cluster;
 import io.membership.discovery.OnServiceChange;
 import io.membership.discovery.ServiceEvent;
 import io.membership.internal.spi.SafeText;
-import io.membership.spring.internal.spi.HandlerLoggingScope;
 import io.membership.spring.internal.spi.HandlerMethod;
 import io.membership.spring.internal.spi.HandlerMethods;
 import io.membership.spring.internal.spi.MessageObserver;
@@ -80,7 +79,7 @@ public final class ServiceChangeListener
 	public void onApplicationEvent(ServiceEvent event) {
 		for (HandlerMethod method : this.handlerMethods) {
 			if (method.handlesName(event.getServiceName())) {
-				new HandlerLoggingScope(this.cluster.get()).run(() -> invokeHandler(method, event));
+				method.runInLoggingScope(this.cluster.get(), () -> invokeHandler(method, event));
 			}
 		}
 	}

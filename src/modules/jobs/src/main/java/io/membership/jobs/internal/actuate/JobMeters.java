@@ -7,7 +7,6 @@ import io.membership.jobs.internal.guard.GuardPostProcessor;
 import io.membership.jobs.internal.guard.GuardedJob;
 import io.membership.spring.internal.spi.MeterDefinition;
 import io.membership.spring.internal.spi.MeterRegistrar;
-import io.membership.spring.internal.spi.MeterTag;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -26,12 +25,15 @@ public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 	private static final MeterDefinition QUORUM = MeterDefinition.gauge("membership.quorum", null,
 			"1 if this member has a quorum, 0 if it has lost it or has had none since its start.");
 
-	private static final MeterDefinition OWNER = MeterDefinition.gauge("membership.job.owner", null,
-			"1 if this member owns the job, otherwise 0.", MeterTag.of(JOB_TAG));
+	private static final MeterDefinition OWNER = MeterDefinition
+		.gauge("membership.job.owner", null, "1 if this member owns the job, otherwise 0.")
+		.withTag(JOB_TAG);
 
-	private static final MeterDefinition RUNS = MeterDefinition.counter("membership.job.runs", null,
-			"Runs of the job's methods: started on time, started late, skipped by all members, or interrupted.",
-			MeterTag.of(JOB_TAG), MeterTag.of("outcome", GuardedJob.Outcome.class));
+	private static final MeterDefinition RUNS = MeterDefinition
+		.counter("membership.job.runs", null,
+				"Runs of the job's methods: started on time, started late, skipped by all members, or interrupted.")
+		.withTag(JOB_TAG)
+		.withTag("outcome", GuardedJob.Outcome.class);
 
 	/** The reference documentation is generated from this list. */
 	public static final List<MeterDefinition> DEFINITIONS = List.of(QUORUM, OWNER, RUNS);
@@ -59,8 +61,7 @@ public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 	private static void bindJobMeters(MeterRegistrar registry, GuardedJob job) {
 		registry.gauge(OWNER, Tags.empty(), job, (source) -> source.isOwnedLocally() ? 1 : 0);
 		for (GuardedJob.Outcome outcome : GuardedJob.Outcome.values()) {
-			registry.counter(RUNS, Tags.of("outcome", MeterTag.valueOf(outcome)), job,
-					(source) -> source.runCount(outcome));
+			registry.counter(RUNS, MeterRegistrar.tag("outcome", outcome), job, (source) -> source.runCount(outcome));
 		}
 	}
 

@@ -1,6 +1,6 @@
 package io.membership.jobs.internal.properties;
 
-import io.membership.spring.internal.spi.ApplicationScope;
+import io.membership.spring.internal.spi.PropertyValues;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -20,7 +20,7 @@ public record JobsProperties(@Nullable String scope) {
 	/** Returns the effective scope. Binds directly, so a post-processor can call it. */
 	public static String scopeOf(Environment environment) {
 		String configured = Binder.get(environment).bindOrCreate("membership.jobs", JobsProperties.class).scope();
-		return ApplicationScope.resolve(configured, environment, "");
+		return PropertyValues.resolveScope(configured, environment, "");
 	}
 
 }

@@ -1,4 +1,4 @@
-package io.membership.internal.spi;
+package io.membership.gossip.internal;
 
 import io.membership.ConfigException;
 

@@ -1,4 +1,4 @@
-package io.membership.spring.internal.spi;
+package io.membership.spring.internal.handler;
 
 import java.util.Map;
 import java.util.function.Supplier;

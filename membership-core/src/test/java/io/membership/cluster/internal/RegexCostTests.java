@@ -1,4 +1,4 @@
-package io.membership.internal.spi;
+package io.membership.cluster.internal;
 
 import java.util.List;
 

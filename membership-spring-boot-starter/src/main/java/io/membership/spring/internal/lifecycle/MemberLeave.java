@@ -1,14 +1,13 @@
-package io.membership.spring.internal.spi;
+package io.membership.spring.internal.lifecycle;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.membership.internal.spi.Futures;
+import io.membership.spring.internal.spi.LocalNode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,20 +32,12 @@ public final class MemberLeave implements AopInfrastructureBean {
 	/** The leave, once it has begun. */
 	private final AtomicReference<@Nullable CompletableFuture<@Nullable Object>> leaveFuture = new AtomicReference<>();
 
-	private final List<BooleanSupplier> postponeConditions = new CopyOnWriteArrayList<>();
+	private final BooleanSupplier postponed;
 
-	public MemberLeave(LocalNode node, Duration timeout) {
+	public MemberLeave(LocalNode node, Duration timeout, BooleanSupplier postponed) {
 		this.node = node;
 		this.timeout = timeout;
-	}
-
-	/**
-	 * Keeps a member that uses memberlist's protocol in the cluster until the
-	 * application's work has ended.
-	 * @param condition is evaluated when the shutdown begins
-	 */
-	public void postponeIf(BooleanSupplier condition) {
-		this.postponeConditions.add(condition);
+		this.postponed = postponed;
 	}
 
 	/** Prepares for the next run of the member. */
@@ -62,8 +53,7 @@ public final class MemberLeave implements AopInfrastructureBean {
 		if (this.node.cluster().isPresent()) {
 			return runWithTimeoutLoggingFailure(() -> this.node.cluster().orElseThrow().announceLeave());
 		}
-		return this.postponeConditions.stream().anyMatch(BooleanSupplier::getAsBoolean)
-				? CompletableFuture.completedFuture(null) : complete();
+		return this.postponed.getAsBoolean() ? CompletableFuture.completedFuture(null) : complete();
 	}
 
 	/** Leaves, once in each run. */

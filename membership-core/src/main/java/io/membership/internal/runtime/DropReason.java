@@ -1,4 +1,4 @@
-package io.membership.internal.spi;
+package io.membership.internal.runtime;
 
 /**
  * The reason why inbound traffic was dropped. Each layer has an enum of its reasons, so

@@ -1,4 +1,6 @@
-package io.membership.internal.spi;
+package io.membership.gossip.internal;
+
+import io.membership.internal.runtime.DropReason;
 
 /**
  * Reasons for which the protocol, or a layer above it, drops a message that gossip has

@@ -1,4 +1,4 @@
-package io.membership.spring.internal.spi;
+package io.membership.spring.internal.metrics;
 
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.micrometer.core.instrument.Tags;
@@ -21,11 +21,6 @@ public final class ClusterNameTag {
 	public static Tags of(MembershipProperties properties) {
 		String value = value(properties);
 		return (value != null) ? Tags.of(KEY, value) : Tags.empty();
-	}
-
-	/** Returns the tag of a member's meters. */
-	public static Tags of(ClusterRuntime runtime) {
-		return of(runtime.properties());
 	}
 
 	/** Returns the value of the tag, or {@code null} if the meters have no such tag. */

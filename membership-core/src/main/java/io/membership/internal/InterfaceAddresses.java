@@ -1,4 +1,4 @@
-package io.membership.internal.spi;
+package io.membership.internal;
 
 import java.net.Inet4Address;
 import java.net.Inet6Address;

@@ -1,4 +1,4 @@
-package io.membership.internal.spi;
+package io.membership.cluster.internal;
 
 import java.util.List;
 import java.util.Locale;
@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import io.membership.cluster.ClusterScenario;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.SerfEvent;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.membership.internal.spi;
+package io.membership.gossip.internal;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -9,7 +9,6 @@ import io.membership.Addresses;
 import io.membership.ConfigException;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.NetworkConfig;
-import io.membership.gossip.internal.JoinAddress;
 import org.jspecify.annotations.Nullable;
 
 /**

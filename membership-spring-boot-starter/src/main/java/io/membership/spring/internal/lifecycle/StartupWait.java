@@ -1,10 +1,9 @@
-package io.membership.spring.internal.spi;
+package io.membership.spring.internal.lifecycle;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 import io.membership.internal.spi.ArrivalException;
-import io.membership.spring.internal.lifecycle.MembershipJoinException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,9 @@
-package io.membership.spring.internal.spi;
+package io.membership.spring.internal.actuate;
 
 import java.util.Collection;
 import java.util.List;
+
+import io.membership.spring.internal.spi.ErrorDescriptor;
 
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 
@@ -15,7 +17,7 @@ public final class BadRequestException extends InvalidEndpointRequestException {
 		this.validValues = List.copyOf(known);
 	}
 
-	ErrorDescriptor toErrorDescriptor() {
+	public ErrorDescriptor toErrorDescriptor() {
 		return new ErrorDescriptor(String.valueOf(getReason()), this.validValues);
 	}
 
