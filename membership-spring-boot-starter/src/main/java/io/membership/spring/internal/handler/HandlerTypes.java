@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.membership.spring.internal.spi.SuspendingFunctions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.KotlinDetector;

@@ -11,6 +11,7 @@ import io.membership.spring.OnQuery;
 import io.membership.spring.internal.handler.AsyncResult;
 import io.membership.spring.internal.handler.HandlerLoggingScope;
 import io.membership.spring.internal.handler.HandlerTypes;
+import io.membership.spring.internal.handler.SuspendingFunctions;
 import io.membership.spring.internal.spi.MessageObserver.HandledMessage;
 import io.membership.spring.observation.ObservedMessageType;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,8 @@ import org.springframework.util.ReflectionUtils;
  * An annotated bean method that handles the events with certain names.
  */
 public final class HandlerMethod {
+
+	static final String VOID_ADVICE = "Let it return void. If it returns a Mono or a future, wait for that in the method.";
 
 	private final Supplier<Object> bean;
 
@@ -60,7 +63,7 @@ public final class HandlerMethod {
 		this.handledNames = handledNames;
 		if (annotation != OnQuery.class && !isVoid(this.returnType)) {
 			throw invalidMethodException("returns a value, but return values of event handlers are ignored.",
-					"Let it return void. If it returns a Mono or a future, wait for that in the method.");
+					VOID_ADVICE);
 		}
 		ReflectionUtils.makeAccessible(invocableMethod);
 	}

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import io.membership.spring.OnQuery;
 import io.membership.spring.internal.handler.HandlerTypes;
+import io.membership.spring.internal.handler.SuspendingFunctions;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -170,6 +171,19 @@ public final class HandlerMethods {
 		return Arrays.stream(texts)
 			.map((text) -> Objects.requireNonNullElse(this.beanFactory.resolveEmbeddedValue(text), ""))
 			.collect(Collectors.toCollection(LinkedHashSet::new));
+	}
+
+	/**
+	 * Checks that an annotated method returns nothing and, if it is a suspending
+	 * function, that it can be called.
+	 * @param problem describes a method that returns a value
+	 * @throws InvalidHandlerMethodException if not
+	 */
+	public static void requireVoid(Method method, Class<?> annotation, String problem) {
+		SuspendingFunctions.requireLibraries(method, annotation);
+		if (!SuspendingFunctions.returnsNothing(method)) {
+			throw new InvalidHandlerMethodException(method, annotation, problem, HandlerMethod.VOID_ADVICE);
+		}
 	}
 
 	/** Returns whether an {@link EventListener} method runs only in a transaction. */

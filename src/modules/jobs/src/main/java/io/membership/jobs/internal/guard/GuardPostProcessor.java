@@ -18,7 +18,6 @@ import io.membership.jobs.internal.properties.JobsProperties;
 import io.membership.spring.internal.spi.HandlerMethods;
 import io.membership.spring.internal.spi.InvalidHandlerMethodException;
 import io.membership.spring.internal.spi.LifecyclePhases;
-import io.membership.spring.internal.spi.SuspendingFunctions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -196,11 +195,7 @@ public final class GuardPostProcessor extends AbstractBeanFactoryAwareAdvisingPo
 	}
 
 	private void validateGuardedMethod(Method method, Class<?> type, Object bean) {
-		SuspendingFunctions.requireLibraries(method, OnOwner.class);
-		if (!SuspendingFunctions.returnsNothing(method)) {
-			throw invalidMethodException(method, "returns a value, which only one member would have.",
-					"Let it return void. If it returns a Mono or a future, wait for that in the method.");
-		}
+		HandlerMethods.requireVoid(method, OnOwner.class, "returns a value, which only one member would have.");
 		int modifiers = method.getModifiers();
 		if ((modifiers & UNPROXYABLE_MODIFIERS) != 0) {
 			throw invalidMethodException(method, "is final, private or static, so that no proxy can guard it.",

@@ -1,7 +1,8 @@
-package io.membership.spring.internal.spi;
+package io.membership.spring.internal.handler;
 
 import java.lang.reflect.Method;
 
+import io.membership.spring.internal.spi.InvalidHandlerMethodException;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -41,17 +42,17 @@ public final class SuspendingFunctions {
 	}
 
 	/** Loaded only for suspending functions. */
-	static final class Invoker {
+	public static final class Invoker {
 
 		private Invoker() {
 		}
 
-		static Object invokeAsPublisher(Method method, Object bean, @Nullable Object[] arguments) {
+		public static Object invokeAsPublisher(Method method, Object bean, @Nullable Object[] arguments) {
 			return CoroutinesUtils.invokeSuspendingFunction(method, bean, arguments);
 		}
 
 		/** Calls the function and waits for it. An interrupt cancels the coroutine. */
-		static @Nullable Object invokeBlocking(Method method, Object bean, @Nullable Object[] arguments) {
+		public static @Nullable Object invokeBlocking(Method method, Object bean, @Nullable Object[] arguments) {
 			return Mono.from(CoroutinesUtils.invokeSuspendingFunction(method, bean, arguments)).block();
 		}
 
