@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
  * ARRIVING    the member has found its cluster, or is the first   FETCHING
  * FETCHING    a state is merged, or all members decline           CURRENT
  *             a minute or the timeout of a call has passed        STALLED
+ *             the state does not fit                              STALLED
  * STALLED     a state is merged                                   CURRENT
  *             all members decline                                 LOST
  * LOST        this member makes a change                          CURRENT
@@ -252,6 +253,19 @@ final class CatchUp {
 		this.search.requestNextPage();
 	}
 
+	/** Fails the fetch, because this member has had no room for a part of the state. */
+	void onOverflow() {
+		if (this.state == State.FETCHING || this.state == State.STALLED) {
+			this.state = State.STALLED;
+			this.fetched.completeExceptionally(new ArrivalException(
+					"The state of channel '" + this.exchange.channelName() + "' is larger than this member can hold.",
+					"Give it the same heap and membership.limits.memory as the other members."));
+		}
+		else if (this.state == State.PAGING) {
+			finish(false);
+		}
+	}
+
 	/**
 	 * Called for a full page from any exchange. Takes over the transfer, so that no other
 	 * exchange fetches the same entries while the page is being merged.
@@ -273,11 +287,12 @@ final class CatchUp {
 	}
 
 	/**
-	 * Asks for the next page if this one has changed the state. Otherwise, another
-	 * request could fetch the same page again, so only a member that waits sends one.
+	 * Asks for the next page if this one has changed the state or advanced the cursor.
+	 * Otherwise, another request could fetch the same page again, so only a member that
+	 * waits sends one.
 	 */
-	void onPageMerged(boolean changed) {
-		if (changed && this.state != State.ARRIVING && this.state != State.LOST) {
+	void onPageMerged(boolean progressed) {
+		if (progressed && this.state != State.ARRIVING && this.state != State.LOST) {
 			onPageReceived();
 			this.stalledTransferLimit.reset();
 			this.search.requestNextPage();

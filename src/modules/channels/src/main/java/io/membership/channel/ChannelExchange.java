@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
 import io.membership.channel.CatchUp.Answer;
@@ -18,6 +19,7 @@ import io.membership.channel.ChannelMessage.Request;
 import io.membership.channel.ChannelMessage.Summary;
 import io.membership.channel.ChannelMessage.Unavailable;
 import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.channel.internal.PagedState;
 import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.MemoryBudget;
@@ -110,6 +112,9 @@ final class ChannelExchange {
 
 	/** The members to which a large difference is being sent. */
 	private final Set<String> largeTransfers = new HashSet<>();
+
+	/** Sends a page of the handover that waits for another large transfer. */
+	private @Nullable Runnable postponedPage;
 
 	private long latestExchange;
 
@@ -383,7 +388,7 @@ final class ChannelExchange {
 	private void beginExchange(ClusterMember peer) {
 		long exchange = this.runtime.random().nextLong();
 		this.latestExchange = exchange;
-		this.initiatedExchanges.tryAdd(exchange, peer.name(), false);
+		this.initiatedExchanges.tryAdd(exchange, peer.name(), null);
 		this.channel.metrics().increment(Counter.EXCHANGES);
 		computeDigest((digest, hash) -> send(peer, new Summary(this.channel.name(), this.localName, exchange, hash)));
 	}
@@ -398,7 +403,7 @@ final class ChannelExchange {
 		if (answer == Answer.DECLINE) {
 			send(peer, new Unavailable(this.channel.name(), this.localName, request.exchange()));
 		}
-		else if (answer == Answer.SERVE && this.answeredExchanges.tryAdd(request.exchange(), peer.name(), true)) {
+		else if (answer == Answer.SERVE && this.answeredExchanges.tryAdd(request.exchange(), peer.name(), request)) {
 			if (!request.hasCopy()) {
 				this.catchUp.onServed();
 			}
@@ -423,7 +428,7 @@ final class ChannelExchange {
 			// Send no digest if too many exchanges are open to track this one, because
 			// the peer's reply would be refused.
 			if (!Arrays.equals(hash, summary.hash())
-					&& this.answeredExchanges.tryAdd(summary.exchange(), peer.name(), false)) {
+					&& this.answeredExchanges.tryAdd(summary.exchange(), peer.name(), null)) {
 				send(peer, new Digest(this.channel.name(), this.localName, summary.exchange(), digest));
 			}
 		});
@@ -434,17 +439,36 @@ final class ChannelExchange {
 		if (peer == null) {
 			return;
 		}
-		this.initiatedExchanges.tryAdd(remote.exchange(), peer.name(), false);
-		computeDifference(remote.digest(), (digest, difference) -> {
+		this.initiatedExchanges.tryAdd(remote.exchange(), peer.name(), null);
+		// The pages of a handover go only to the peer. Those of a catch-up come only from
+		// it, unless this member may have made changes without any receiver.
+		PeerSearch pull = this.catchUp.search();
+		PeerSearch push = this.handover.search();
+		int sendFrom = PagedState.START;
+		int receiveFrom = PagedState.START;
+		if (push.owns(remote.exchange(), peer.name())) {
+			sendFrom = push.cursor(peer.name());
+			receiveFrom = PagedState.END;
+		}
+		else if (pull.owns(remote.exchange(), peer.name())) {
+			sendFrom = this.catchUp.hasState() ? PagedState.END : PagedState.START;
+			receiveFrom = pull.cursor(peer.name());
+		}
+		sendDifference(peer, remote, sendFrom, receiveFrom);
+	}
+
+	private void sendDifference(ClusterMember peer, Digest remote, int sendFrom, int receiveFrom) {
+		computeDifference(this.stateCalls.withCursor(remote.digest(), sendFrom), (digest, difference) -> {
 			if (this.handover.search().owns(remote.exchange(), peer.name())) {
 				this.handover.onDifferenceSent(remote.exchange(),
-						difference.length < ReplicatedState.PAGE_BYTES || digest.length == 0);
+						difference.length < ReplicatedState.PAGE_BYTES || digest.length == 0,
+						this.stateCalls.cursorAfter(difference));
 			}
 			else if (this.catchUp.search().owns(remote.exchange(), peer.name())) {
 				this.catchUp.search().extendTransfer();
 			}
-			send(peer,
-					new Difference(this.channel.name(), this.localName, remote.exchange(), false, digest, difference));
+			send(peer, new Difference(this.channel.name(), this.localName, remote.exchange(), false,
+					this.stateCalls.withCursor(digest, receiveFrom), difference));
 		});
 	}
 
@@ -465,13 +489,18 @@ final class ChannelExchange {
 		byte[] remoteDigest = remote.digest();
 		int size = remote.difference().length;
 		ClusterMember peer = this.members.get(sender);
-		Runnable then = () -> {
-			if (last && this.catchUp.search().owns(exchange, sender)) {
+		Consumer<Boolean> then = (overflowed) -> {
+			boolean fetching = last && this.catchUp.search().owns(exchange, sender);
+			if (fetching && overflowed) {
+				this.catchUp.onOverflow();
+			}
+			else if (fetching) {
 				// A state without a digest is always sent whole. Report its size as zero,
 				// or the catch-up would fetch a large one again and again.
 				this.catchUp.onDifferenceMerged(this.stateCalls.hasDigest() ? size : 0);
 			}
-			else if (!last && peer != null) {
+			// The reply would confirm a handover that has lost entries.
+			else if (!last && peer != null && !(overflowed && waiting.requesterHasCopy())) {
 				computeDifference(remoteDigest, (digest, difference) -> {
 					// A catch-up completes on this reply, so it needs even an empty one.
 					// The local copy may have become outdated since the request.
@@ -484,11 +513,10 @@ final class ChannelExchange {
 			}
 		};
 		if (size > 0) {
-			mergeDifference(remote.difference(), remoteDigest.length,
-					waiting.forCatchUp() || this.catchUp.search().owns(exchange, sender), then);
+			mergeDifference(remote, waiting.forCatchUp(), then);
 		}
 		else {
-			then.run();
+			then.accept(false);
 		}
 	}
 
@@ -514,15 +542,34 @@ final class ChannelExchange {
 		}
 	}
 
-	private void mergeDifference(byte[] difference, int retainedBytes, boolean forCatchUp, Runnable then) {
-		boolean page = difference.length >= ReplicatedState.PAGE_BYTES;
+	/**
+	 * Merges a difference, and asks for more after a full page.
+	 * @param peerRequested whether a request of the sender has begun the exchange
+	 * @param then receives whether the state has had no room for a part of it
+	 */
+	private void mergeDifference(Difference remote, boolean peerRequested, Consumer<Boolean> then) {
+		String sender = remote.sender();
+		byte[] difference = remote.difference();
+		boolean forCatchUp = peerRequested || this.catchUp.search().owns(remote.exchange(), sender);
+		boolean paged = this.stateCalls.isPaged();
+		// A handover sends its further pages itself, so fetching them would double them.
+		boolean page = difference.length >= ReplicatedState.PAGE_BYTES && !(paged && peerRequested);
+		int nextCursor = this.stateCalls.cursorAfter(difference);
+		long overflowsBefore = this.stateCalls.overflowCount();
 		if (page) {
 			this.catchUp.onPageReceived();
 		}
 		long localChangesBefore = this.localChangeCount;
-		this.stateCalls.merge(difference, retainedBytes, forCatchUp, (changed) -> {
-			then.run();
-			if (page) {
+		this.stateCalls.merge(difference, remote.digest().length, forCatchUp, (changed) -> {
+			boolean overflowed = this.stateCalls.overflowCount() != overflowsBefore;
+			then.accept(overflowed);
+			if (page && paged) {
+				if (!overflowed) {
+					this.catchUp.search().advanceCursor(sender, nextCursor);
+				}
+				this.catchUp.onPageMerged(!overflowed);
+			}
+			else if (page) {
 				// A state without a digest has no next page. Another request would fetch
 				// the whole state again.
 				this.catchUp.onPageMerged(changed && this.stateCalls.hasDigest());
@@ -585,10 +632,20 @@ final class ChannelExchange {
 		// Concurrent exchanges carry the same entries, and share the receiver's memory.
 		boolean large = encoded.length >= LARGE_DIFFERENCE_BYTES && message instanceof Difference;
 		if (large && !this.largeTransfers.add(to.name())) {
-			scheduleRetry();
+			if (this.handover.search().owns(message.exchange(), to.name())) {
+				// A retry would take most of the time that a leave has.
+				this.postponedPage = () -> send(to, message);
+			}
+			else {
+				scheduleRetry();
+			}
 			return;
 		}
-		Runnable ended = () -> this.largeTransfers.removeIf((name) -> large && name.equals(to.name()));
+		Runnable ended = () -> {
+			if (large) {
+				onLargeTransferEnded(to.name());
+			}
+		};
 		ChannelMetrics metrics = this.channel.metrics();
 		metrics.add(Counter.BYTES_SENT, encoded.length);
 		this.host.sendOnStream(to.address(), new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, encoded), () -> {
@@ -599,6 +656,15 @@ final class ChannelExchange {
 			metrics.increment(Counter.EXCHANGES_FAILED);
 			scheduleRetry();
 		});
+	}
+
+	private void onLargeTransferEnded(String member) {
+		this.largeTransfers.remove(member);
+		Runnable page = this.postponedPage;
+		this.postponedPage = null;
+		if (page != null) {
+			page.run();
+		}
 	}
 
 }

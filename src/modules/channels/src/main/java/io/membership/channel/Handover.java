@@ -21,6 +21,10 @@ import io.membership.internal.spi.NodeRuntime;
  */
 final class Handover {
 
+	/** A difference that was sent. The last one completes what its receiver lacks. */
+	private record Page(boolean last, int nextCursor) {
+	}
+
 	/** A member that has asked for the state this recently may still be fetching it. */
 	private static final long FETCHING_WINDOW_NANOS = 10_000_000_000L;
 
@@ -40,8 +44,8 @@ final class Handover {
 	/** The callers that came later, and need another round. */
 	private final List<CompletableFuture<Boolean>> queued = new ArrayList<>();
 
-	/** The exchanges of this round, and whether each has sent all that its peer lacks. */
-	private final Map<Long, Boolean> completeByExchange = new LruMap<>(MAX_REMEMBERED_REQUESTERS);
+	/** What the exchanges of this round have sent. */
+	private final Map<Long, Page> pagesByExchange = new LruMap<>(MAX_REMEMBERED_REQUESTERS);
 
 	private long deferredCount;
 
@@ -116,13 +120,14 @@ final class Handover {
 		}
 	}
 
-	void onDifferenceSent(long exchange, boolean complete) {
-		this.completeByExchange.put(exchange, complete);
+	void onDifferenceSent(long exchange, boolean complete, int nextCursor) {
+		this.pagesByExchange.put(exchange, new Page(complete, nextCursor));
 		this.search.extendTransfer();
 	}
 
 	boolean isLastPage(long exchange) {
-		return this.completeByExchange.getOrDefault(exchange, false);
+		Page page = this.pagesByExchange.get(exchange);
+		return page != null && page.last();
 	}
 
 	/**
@@ -131,7 +136,7 @@ final class Handover {
 	 */
 	void onConfirmed(long exchange, String peer, boolean peerIsLeaving) {
 		if (peerIsLeaving) {
-			this.completeByExchange.remove(exchange);
+			this.pagesByExchange.remove(exchange);
 			this.search.onDeclined(exchange, peer);
 			this.search.requestNextPage();
 		}
@@ -139,12 +144,16 @@ final class Handover {
 			endRound(true);
 		}
 		else {
+			Page page = this.pagesByExchange.get(exchange);
+			if (page != null) {
+				this.search.advanceCursor(peer, page.nextCursor());
+			}
 			this.search.requestNextPage();
 		}
 	}
 
 	private void endRound(boolean merged) {
-		if (!merged && !this.completeByExchange.isEmpty()) {
+		if (!merged && !this.pagesByExchange.isEmpty()) {
 			failRound("the members that had it open are gone");
 			return;
 		}
@@ -170,7 +179,7 @@ final class Handover {
 			return;
 		}
 		this.search.finish();
-		this.completeByExchange.clear();
+		this.pagesByExchange.clear();
 		if (!this.queued.isEmpty()) {
 			this.waiting.addAll(this.queued);
 			this.queued.clear();

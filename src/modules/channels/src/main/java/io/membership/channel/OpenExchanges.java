@@ -3,6 +3,7 @@ package io.membership.channel;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.membership.channel.ChannelMessage.Request;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,16 @@ final class OpenExchanges {
 
 	private static final int MAX_WAITING = 64;
 
-	record Waiting(String peer, long sinceNanos, boolean forCatchUp) {
+	record Waiting(String peer, long sinceNanos, @Nullable Request request) {
+
+		boolean forCatchUp() {
+			return this.request != null;
+		}
+
+		boolean requesterHasCopy() {
+			return this.request != null && this.request.hasCopy();
+		}
+
 	}
 
 	private final NodeRuntime runtime;
@@ -39,8 +49,11 @@ final class OpenExchanges {
 		this.metrics = metrics;
 	}
 
-	/** Adds an exchange, and returns whether there was room. */
-	boolean tryAdd(long exchange, String peer, boolean forCatchUp) {
+	/**
+	 * Adds an exchange, and returns whether there was room.
+	 * @param request the peer's request, if one has begun the exchange
+	 */
+	boolean tryAdd(long exchange, String peer, @Nullable Request request) {
 		long now = this.runtime.nanoTime();
 		if (this.waitingById.size() >= MAX_WAITING) {
 			this.waitingById.values()
@@ -50,7 +63,7 @@ final class OpenExchanges {
 		if (this.waitingById.size() >= MAX_WAITING) {
 			return false;
 		}
-		this.waitingById.put(exchange, new Waiting(peer, now, forCatchUp));
+		this.waitingById.put(exchange, new Waiting(peer, now, request));
 		return true;
 	}
 

@@ -1,6 +1,7 @@
 package io.membership.channel;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
+import io.membership.channel.internal.PagedState;
 import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.Cancellable;
 import io.membership.internal.spi.LruMap;
@@ -65,6 +67,9 @@ final class PeerSearch {
 	private final Set<String> unanswered = new HashSet<>();
 
 	private final Set<String> declined = new HashSet<>();
+
+	/** For each member, because the pages of one say nothing about another's copy. */
+	private final Map<String, Integer> cursorsByMember = new HashMap<>();
 
 	/** The member of the latest transfer, which is asked for the next page. */
 	private @Nullable String partner;
@@ -123,6 +128,7 @@ final class PeerSearch {
 		this.requestCount = 0;
 		this.membersByExchange.clear();
 		this.unanswered.clear();
+		this.cursorsByMember.clear();
 	}
 
 	void finish() {
@@ -157,6 +163,19 @@ final class PeerSearch {
 
 	void postponeRequests() {
 		retryAfter(TRANSFER_TIMEOUT_NANOS);
+	}
+
+	/** Returns where the next page of a {@link PagedState} begins. */
+	int cursor(String member) {
+		return this.cursorsByMember.getOrDefault(member, PagedState.START);
+	}
+
+	/** Makes the next page follow the one that was transferred with this member. */
+	void advanceCursor(String member, int cursor) {
+		if (this.running) {
+			this.cursorsByMember.put(member, cursor);
+			this.partner = member;
+		}
 	}
 
 	/** Ends the transfer, and asks the same member for another one. */

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelMemory.Reservation;
 import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.channel.internal.PagedState;
 import io.membership.internal.spi.Mailbox;
 import io.membership.internal.spi.MailboxMetrics;
 import io.membership.internal.spi.NodeRuntime;
@@ -98,6 +99,22 @@ final class StateCalls {
 	/** Returns whether the state had a digest after it last merged a difference. */
 	boolean hasDigest() {
 		return this.hasDigest;
+	}
+
+	boolean isPaged() {
+		return this.state instanceof PagedState;
+	}
+
+	int cursorAfter(byte[] difference) {
+		return (this.state instanceof PagedState paged) ? paged.cursorAfter(difference) : PagedState.START;
+	}
+
+	byte[] withCursor(byte[] digest, int cursor) {
+		return (this.state instanceof PagedState paged) ? paged.withCursor(digest, cursor) : digest;
+	}
+
+	long overflowCount() {
+		return (this.state instanceof PagedState paged) ? paged.overflowCount() : 0;
 	}
 
 	/** Returns whether another thread has yet to compute or merge a difference. */

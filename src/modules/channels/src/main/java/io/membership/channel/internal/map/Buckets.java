@@ -18,7 +18,7 @@ final class Buckets {
 
 	private static final int BITS = 12;
 
-	private static final int COUNT = 1 << BITS;
+	static final int COUNT = 1 << BITS;
 
 	private final long[] sums = new long[COUNT];
 
@@ -63,20 +63,14 @@ final class Buckets {
 		return buckets;
 	}
 
-	/**
-	 * Selects a page of the buckets that differ. Those in which the peer lacks keys come
-	 * first, so that steady writes to the others cannot starve a newcomer.
-	 */
-	BitSet selectPage(Buckets remote) {
+	/** Selects a page of the buckets that differ, in order, beginning at an index. */
+	BitSet selectPage(Buckets remote, int start) {
 		BitSet page = new BitSet(COUNT);
 		long bytes = 0;
-		for (boolean lacksKeys : new boolean[] { true, false }) {
-			for (int i = 0; i < COUNT && bytes < ReplicatedState.PAGE_BYTES; i++) {
-				if (this.counts[i] > 0 && this.sums[i] != remote.sums[i]
-						&& (this.counts[i] > remote.counts[i]) == lacksKeys) {
-					page.set(i);
-					bytes += this.sizes[i];
-				}
+		for (int i = start; i < COUNT && bytes < ReplicatedState.PAGE_BYTES; i++) {
+			if (this.counts[i] > 0 && this.sums[i] != remote.sums[i]) {
+				page.set(i);
+				bytes += this.sizes[i];
 			}
 		}
 		return page;

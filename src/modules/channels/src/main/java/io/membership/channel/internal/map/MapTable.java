@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
+import io.membership.channel.internal.PagedState;
 import io.membership.channel.internal.SizedState;
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
@@ -25,19 +26,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The latest version of each key of a map. A change or a difference is a header byte and
- * {@linkplain MapEntry entries}, and a digest is a header byte and {@link Buckets}. The
- * header is 1 if the sender knows that the map has been loaded, and otherwise 0.
+ * The latest version of each key of a map. A change or a difference is a header and
+ * {@linkplain MapEntry entries}, and a digest is a header and {@link Buckets}. The lowest
+ * bit of the header is set if the sender knows that the map has been loaded. In a
+ * difference, the other bits are the index after its last bucket, and the header is the
+ * cursor. In a digest, they are the cursor.
  * <p>
  * Thread-safe. Reads take no lock, and neither the event loop nor application code runs
  * under it.
  */
-final class MapTable implements SizedState {
+final class MapTable implements SizedState, PagedState {
 
 	private static final Logger logger = LoggerFactory.getLogger(MapTable.class);
 
 	/** Leaves room for members that have written concurrently, each up to the limit. */
 	private static final int REMOTE_LIMIT_FACTOR = 2;
+
+	private static final int MAX_CURSOR = 2 * Buckets.COUNT + 1;
 
 	private final Map<String, MapEntry> entries = new ConcurrentHashMap<>();
 
@@ -49,6 +54,8 @@ final class MapTable implements SizedState {
 	private final AtomicLong undecodableCount = new AtomicLong();
 
 	private final AtomicLong refusedCount = new AtomicLong();
+
+	private final AtomicLong overflowCount = new AtomicLong();
 
 	private final RateLimit decodeWarningLimit = new RateLimit(Duration.ofMinutes(1));
 
@@ -76,8 +83,6 @@ final class MapTable implements SizedState {
 	private volatile long nextDeadline = MapEntry.NEVER;
 
 	private volatile boolean loaded;
-
-	private volatile boolean overflowed;
 
 	private boolean discarded;
 
@@ -128,6 +133,11 @@ final class MapTable implements SizedState {
 
 	long refusedCount() {
 		return this.refusedCount.get();
+	}
+
+	@Override
+	public long overflowCount() {
+		return this.overflowCount.get();
 	}
 
 	boolean isLoaded() {
@@ -196,7 +206,7 @@ final class MapTable implements SizedState {
 
 	/** Throws if an entry of another member has found no room. */
 	void requireComplete() {
-		if (this.overflowed) {
+		if (overflowCount() > 0) {
 			throw new IllegalStateException("Map '" + this.name + "' is larger than this member can hold, which is "
 					+ REMOTE_LIMIT_FACTOR * this.limitBytes.getAsLong() + " bytes for all maps. Give it the "
 					+ "same heap and membership.limits.memory as the other members.");
@@ -208,14 +218,14 @@ final class MapTable implements SizedState {
 		ByteReader in = new ByteReader(change, 0);
 		long now = this.clock.millis();
 		try {
-			boolean senderIsLoaded = in.boundedVarint(1) == 1;
+			boolean senderIsLoaded = hasLoadedBit(in.boundedVarint(MAX_CURSOR));
 			while (!in.isAtEnd()) {
 				MapEntry entry = MapEntry.read(in, now, this.retentionMillis);
 				if (!this.clock.observe(entry.timestamp())) {
 					refuse("its timestamp is centuries ahead. Check the clocks");
 				}
 				else if (entry.supersedes(this.entries.get(entry.key())) && !tryMerge(decode(entry))) {
-					this.overflowed = true;
+					this.overflowCount.incrementAndGet();
 					refuse("the maps are at twice their limit. Raise membership.limits.memory or the heap");
 				}
 			}
@@ -329,12 +339,17 @@ final class MapTable implements SizedState {
 		expire();
 		try {
 			ByteReader in = new ByteReader(remoteDigest, 0);
-			boolean peerIsLoaded = in.boundedVarint(1) == 1;
-			BitSet page = this.buckets.selectPage(Buckets.read(in));
+			int remoteHeader = in.boundedVarint(2 * MAX_CURSOR + 1);
+			int cursor = remoteHeader >> 1;
+			boolean isLoaded = this.loaded;
+			// If a loader has finished since the previous page, that page was incomplete.
+			int start = (hasLoadedBit(cursor) == isLoaded) ? cursor >> 1 : 0;
+			BitSet page = this.buckets.selectPage(Buckets.read(in), start);
 			if (page.isEmpty()) {
-				return (this.loaded && !peerIsLoaded) ? header().toByteArray() : null;
+				return (isLoaded && !hasLoadedBit(remoteHeader)) ? header().toByteArray() : null;
 			}
-			return encode((entry) -> page.get(Buckets.indexOf(MapEntry.hash(entry.key()))));
+			return encode(header(page.length(), isLoaded),
+					(entry) -> page.get(Buckets.indexOf(MapEntry.hash(entry.key()))));
 		}
 		catch (WireException ex) {
 			refuse(SafeText.of(ex.getMessage()));
@@ -343,20 +358,49 @@ final class MapTable implements SizedState {
 	}
 
 	@Override
-	public synchronized byte[] snapshot() {
-		expire();
-		return encode((entry) -> true);
+	public int cursorAfter(byte[] difference) {
+		try {
+			return new ByteReader(difference, 0).boundedVarint(MAX_CURSOR);
+		}
+		catch (WireException ex) {
+			return START;
+		}
 	}
 
-	private byte[] encode(Predicate<MapEntry> selected) {
-		ByteWriter out = header();
+	@Override
+	public byte[] withCursor(byte[] digest, int cursor) {
+		try {
+			ByteReader in = new ByteReader(digest, 0);
+			return header(Math.min(cursor, MAX_CURSOR), hasLoadedBit(in.boundedVarint(1))).raw(in.readRemaining())
+				.toByteArray();
+		}
+		catch (WireException ex) {
+			return digest;
+		}
+	}
+
+	@Override
+	public synchronized byte[] snapshot() {
+		expire();
+		return encode(header(), (entry) -> true);
+	}
+
+	private byte[] encode(ByteWriter out, Predicate<MapEntry> selected) {
 		long now = this.clock.millis();
 		entries().stream().filter(selected).forEach((entry) -> entry.write(out, now));
 		return out.toByteArray();
 	}
 
 	ByteWriter header() {
-		return new ByteWriter().u8(this.loaded ? 1 : 0);
+		return header(0, this.loaded);
+	}
+
+	private static ByteWriter header(int position, boolean loaded) {
+		return new ByteWriter().varint(2L * position + (loaded ? 1 : 0));
+	}
+
+	private static boolean hasLoadedBit(int header) {
+		return (header & 1) == 1;
 	}
 
 }

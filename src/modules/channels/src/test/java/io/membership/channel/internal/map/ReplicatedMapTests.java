@@ -259,13 +259,14 @@ class ReplicatedMapTests {
 	}
 
 	@Test
-	void aNewcomerThatCannotHoldTheMapFailsToLoad() {
+	void aMemberThatCannotHoldTheWritesAfterItsCatchUpFailsToLoad() {
 		this.memory = 64 << 20;
 		Node a = new Node("a", null);
-		String value = "x".repeat(10_000);
-		IntStream.range(0, 580).forEach((i) -> a.map.put("key-" + i, value));
 		this.memory = 16 << 20;
 		Node b = new Node("b", a);
+		String value = "x".repeat(10_000);
+		IntStream.range(0, 580).forEach((i) -> a.map.put("key-" + i, value));
+		this.world.advance(MINUTE);
 		assertThat(a.maps.load()).isCompleted();
 		assertThatIllegalStateException().isThrownBy(b.maps::load)
 			.withMessageContainingAll("Map 'map'", "membership.limits.memory");
@@ -331,6 +332,19 @@ class ReplicatedMapTests {
 		ReplicatedMap<String> second = b.maps.create("loaded", String.class, () -> Map.of("again", "db"));
 		this.world.advance(MINUTE);
 		assertThat(second.asMap()).isEqualTo(Map.of("kept", "db", "written", "new"));
+	}
+
+	@Test
+	void aTransferStartsAgainIfItsSourceFinishesLoadingBetweenPages() {
+		MapTable source = table();
+		MapTable newcomer = table();
+		IntStream.range(0, 50).forEach((i) -> source.merge(entry("key-" + i, 0, "x".repeat(60_000))));
+		byte[] page = source.difference(newcomer.digest());
+		newcomer.merge(page);
+		IntStream.range(0, 50).forEach((i) -> source.merge(entry("late-" + i, 0, "v")));
+		source.markLoaded();
+		newcomer.merge(source.difference(newcomer.withCursor(newcomer.digest(), newcomer.cursorAfter(page))));
+		assertThat(newcomer.digest()).isEqualTo(source.digest());
 	}
 
 	@Test

@@ -1,0 +1,221 @@
+package io.membership.channel.internal.map;
+
+import java.lang.reflect.Type;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+
+import io.membership.channel.Channels;
+import io.membership.channel.ReplicatedMap;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.internal.InternalChannels;
+import io.membership.internal.spi.ArrivalException;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.simulation.LinkConditions;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.spring.PayloadCodec;
+import io.membership.spring.internal.spi.PayloadConverter;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Transfers a map of several pages under steady writes, or to a member without room. */
+class MapPagingTests {
+
+	private static final Duration LATENCY = Duration.ofMillis(50);
+
+	private static final Duration MINUTE = Duration.ofMinutes(1);
+
+	private static final long MEMORY = 128 << 20;
+
+	private static final int VALUE_BYTES = 60_000;
+
+	/** The keys of three and a half pages. */
+	private static final List<String> KEYS = keys(7 * ReplicatedState.PAGE_BYTES / 2 / VALUE_BYTES);
+
+	private final SimulatedCluster world = SimulatedCluster.of(0).seed(3).start();
+
+	@BeforeEach
+	void delayMessages() {
+		this.world.simulation().network().conditions(LinkConditions.GOOD.withLatency(LATENCY, LATENCY));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 3 })
+	void aCatchUpEndsWithTheWholeMapUnderSteadyWrites(int members) {
+		Node source = new Node("source", null, MEMORY).fetch();
+		source.fill(KEYS, "a");
+		IntStream.range(1, members).forEach((i) -> new Node("other-" + i, source, MEMORY).fetch());
+		source.keepWriting();
+		Node newcomer = new Node("newcomer", source, MEMORY).fetch();
+		assertThat(newcomer.count("a")).isEqualTo(KEYS.size());
+	}
+
+	@Test
+	void aRestartedMemberHasAllNewValuesWhenItsCatchUpEndsUnderSteadyWrites() throws Exception {
+		Node source = new Node("source", null, MEMORY).fetch();
+		source.fill(KEYS, "a");
+		Node restarted = new Node("restarted", source, MEMORY).fetch();
+		restarted.member.stop();
+		source.fill(KEYS, "b");
+		source.keepWriting();
+		this.world.advance(MINUTE);
+		restarted.member.cluster().start();
+		assertThat(restarted.fetch().count("b")).isEqualTo(KEYS.size());
+	}
+
+	@Test
+	void aPartitionIsRepairedUnderSteadyWrites() {
+		Node oldest = new Node("oldest", null, MEMORY).fetch();
+		oldest.fill(KEYS, "a");
+		Node other = new Node("other", oldest, MEMORY).fetch();
+		Node writer = new Node("writer", oldest, MEMORY).fetch();
+		overwriteInIsolation(writer);
+		writer.keepWriting();
+		this.world.heal();
+		this.world.await("the repair", () -> oldest.count("b") == KEYS.size() && other.count("b") == KEYS.size(),
+				MINUTE.multipliedBy(2));
+		assertThat(writer.count("b")).isEqualTo(KEYS.size());
+	}
+
+	@Test
+	void aHandoverEndsUnderSteadyWrites() {
+		Node leaver = new Node("leaver", null, MEMORY).fetch();
+		leaver.fill(KEYS, "a");
+		Node other = new Node("other", leaver, MEMORY).fetch();
+		leaver.keepWriting();
+		this.world.advance(Duration.ofSeconds(1));
+		// The burst fills the send queue, which makes the flush hand over.
+		List.of("c", "d", "b").forEach((letter) -> leaver.fill(KEYS, letter));
+		this.world.await(leaver.map.flush());
+		assertThat(other.count("b")).isEqualTo(KEYS.size());
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 95, 300 })
+	void aNewcomerWithoutRoomIsRefusedImmediatelyAndDoesNotCountAsCaughtUp(int entries) {
+		Node source = new Node("source", null, MEMORY).fetch();
+		source.fill(keys(entries), "a");
+		Node newcomer = new Node("newcomer", source, 16 << 20);
+		CompletableFuture<?> fetched = newcomer.channels().whenFetched();
+		this.world.await("the refusal", fetched::isDone, Duration.ofSeconds(10));
+		assertThat(fetched).failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.havingRootCause()
+			.isInstanceOf(ArrivalException.class)
+			.withMessageContainingAll("map.map.", "larger than this member can hold", "membership.limits.memory");
+		this.world.advance(MINUTE);
+		assertThat(newcomer.maps.status("map").caughtUp()).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 95, 300 })
+	void aMemberWithoutRoomDoesNotConfirmAHandover(int entries) {
+		Node leaver = new Node("leaver", null, MEMORY).fetch();
+		new Node("small", leaver, 16 << 20).fetch();
+		List.of("a", "b").forEach((letter) -> leaver.fill(keys(entries), letter));
+		CompletableFuture<?> flushed = leaver.map.flush();
+		this.world.await("the flush", flushed::isDone, MINUTE);
+		assertThat(flushed).failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.withRootCauseInstanceOf(TimeoutException.class);
+	}
+
+	/** Waits until the others have given up on the member, and keep nothing for it. */
+	private void overwriteInIsolation(Node node) {
+		this.world.partition(node.member);
+		this.world.advance(MINUTE.multipliedBy(2));
+		node.fill(KEYS, "b");
+		this.world.advance(MINUTE);
+	}
+
+	private static List<String> keys(int count) {
+		return IntStream.range(0, count).mapToObj((i) -> "key-" + i).toList();
+	}
+
+	private static int bucketOf(String key) {
+		return Buckets.indexOf(MapEntry.hash(key));
+	}
+
+	private final class Node {
+
+		private final SimulatedMember member;
+
+		private final DefaultReplicatedMaps maps;
+
+		private final ReplicatedMap<String> map;
+
+		Node(String name, Node seed, long memory) {
+			List<String> seeds = (seed != null) ? List.of(seed.member.joinAddress()) : List.of();
+			this.member = MapPagingTests.this.world.start(name,
+					(config) -> config.withMemberlist((gossip) -> gossip.withSeeds((all) -> all.withAddresses(seeds))
+						.withLimits((limits) -> limits.withMemory(memory))));
+			this.maps = new DefaultReplicatedMaps(this.member.cluster(), new PayloadConverter(new UnusedCodec()), "",
+					Duration.ofHours(1), (event) -> {
+					});
+			this.map = this.maps.create("map", String.class);
+		}
+
+		InternalChannels channels() {
+			return InternalChannels.of(Channels.of(this.member.cluster()));
+		}
+
+		Node fetch() {
+			MapPagingTests.this.world.await(channels().whenFetched());
+			return this;
+		}
+
+		void fill(List<String> keys, String letter) {
+			String value = letter.repeat(VALUE_BYTES);
+			keys.forEach((key) -> this.map.put(key, value));
+		}
+
+		int count(String letter) {
+			return (int) KEYS.stream()
+				.map(this.map::get)
+				.filter((value) -> value != null && value.startsWith(letter))
+				.count();
+		}
+
+		/** Always has a small write in transit for the bucket of each large value. */
+		void keepWriting() {
+			Map<Integer, String> keysByBucket = new HashMap<>();
+			IntStream.range(0, 50_000)
+				.mapToObj((i) -> "hot-" + i)
+				.forEach((key) -> keysByBucket.put(bucketOf(key), key));
+			keepWriting(KEYS.stream().map((key) -> keysByBucket.get(bucketOf(key))).toList());
+		}
+
+		private void keepWriting(List<String> keys) {
+			keys.forEach((key) -> this.map.put(key, "hot"));
+			InternalMemberlist.of(this.member.memberlist())
+				.runtime()
+				.schedule(LATENCY.toNanos(), () -> keepWriting(keys));
+		}
+
+	}
+
+	/** Strings need no codec. */
+	private static final class UnusedCodec implements PayloadCodec {
+
+		@Override
+		public byte[] encode(Object payload) {
+			throw new UnsupportedOperationException();
+		}
+
+		@Override
+		public Object decode(byte[] payload, Type type) {
+			throw new UnsupportedOperationException();
+		}
+
+	}
+
+}
