@@ -50,7 +50,6 @@ import io.membership.internal.spi.Secrets;
 import io.membership.internal.spi.SettingRules;
 import io.membership.internal.spi.Transfer;
 import io.membership.internal.spi.ViewReport;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -85,8 +84,7 @@ class ArchitectureTest {
 
 	private static final DescribedPredicate<JavaClass> WIRE = resideInAnyPackage("io.membership.internal.wire..",
 			"io.membership.internal.spi.msgpack")
-		.or(belongToAnyOf(ByteReader.class, ByteWriter.class, ExtensionMessage.class, WireDrop.class,
-				WireException.class));
+		.or(belongToAnyOf(ByteReader.class, ByteWriter.class, ExtensionMessage.class, WireException.class));
 
 	private static final DescribedPredicate<JavaClass> GOSSIP = resideInAPackage("io.membership.gossip..")
 		.or(belongToAnyOf(ArrivalException.class, ArrivalSteps.class, Capabilities.class, CompositeSeedProvider.class,

@@ -6,7 +6,7 @@ import java.util.List;
 
 import io.membership.MemberStatus;
 import io.membership.internal.spi.InternalMemberlist;
-import io.membership.internal.spi.WireDrop;
+import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;

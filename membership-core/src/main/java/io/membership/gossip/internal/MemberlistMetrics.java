@@ -15,8 +15,8 @@ import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.spi.BacklogCounter;
 import io.membership.internal.spi.MailboxMetrics;
 import io.membership.internal.spi.MemoryBudget;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.wire.MessageType;
+import io.membership.internal.wire.WireDrop;
 
 /**
  * The counters and gauges of one member. Counters are monotonic. Every getter is

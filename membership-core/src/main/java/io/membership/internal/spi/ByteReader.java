@@ -66,8 +66,7 @@ public final class ByteReader {
 	public int boundedVarint(int max) throws WireException {
 		long value = varint();
 		if (value < 0 || value > max) {
-			throw new WireException(WireDrop.TOO_LARGE,
-					"number " + Long.toUnsignedString(value) + " is over the limit of " + max);
+			throw WireException.tooLarge("number " + Long.toUnsignedString(value) + " is over the limit of " + max);
 		}
 		return (int) value;
 	}
@@ -124,7 +123,7 @@ public final class ByteReader {
 	}
 
 	private static WireException malformed(String what) {
-		return new WireException(WireDrop.MALFORMED, "malformed message: " + what);
+		return WireException.malformed("malformed message: " + what);
 	}
 
 }

@@ -2,6 +2,7 @@ package io.membership.internal.spi;
 
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.wire.WireDrop;
 
 /**
  * Bytes from the network that cannot be used. The message is safe to log and to send

@@ -9,7 +9,6 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 
 import io.membership.Keyring;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,6 @@ package io.membership.internal.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.spi.msgpack.MsgpackScanner;
 

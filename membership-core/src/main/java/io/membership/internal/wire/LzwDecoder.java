@@ -1,6 +1,5 @@
 package io.membership.internal.wire;
 
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 
 /**

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 
 import io.membership.internal.spi.ExtensionMessage;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.spi.msgpack.MsgpackReader;
 import io.membership.internal.spi.msgpack.MsgpackWriter;

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.membership.internal.runtime.DropReason;
-import io.membership.internal.spi.WireDrop;
 
 /**
  * Encodes and decodes the packets of one member: messages, and the layers around them.

@@ -4,7 +4,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
 import io.membership.internal.runtime.DropReason;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.spi.msgpack.MsgpackType;
 import io.membership.internal.wire.PacketCodec.PacketSink;

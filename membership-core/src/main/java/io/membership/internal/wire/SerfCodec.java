@@ -2,7 +2,6 @@ package io.membership.internal.wire;
 
 import java.util.Arrays;
 
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.spi.msgpack.MsgpackReader;
 import io.membership.internal.spi.msgpack.MsgpackWriter;

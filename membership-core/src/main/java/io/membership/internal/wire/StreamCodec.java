@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 import io.membership.internal.runtime.FrameScanner;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 
 /**

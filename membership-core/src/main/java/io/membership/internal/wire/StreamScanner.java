@@ -1,7 +1,6 @@
 package io.membership.internal.wire;
 
 import io.membership.internal.runtime.FrameScanner;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.spi.msgpack.MsgpackReader;
 import io.membership.internal.spi.msgpack.MsgpackScanner;

@@ -22,7 +22,7 @@ import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportOptions;
-import io.membership.internal.spi.WireDrop;
+import io.membership.internal.wire.WireDrop;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;

@@ -13,7 +13,7 @@ import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
 import io.membership.internal.runtime.TransportOptions;
-import io.membership.internal.spi.WireDrop;
+import io.membership.internal.wire.WireDrop;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.testing.Eventually.await;

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.TransportDrop;
-import io.membership.internal.spi.WireDrop;
+import io.membership.internal.wire.WireDrop;
 
 /** Frames for tests of the transport: four bytes that say how many bytes follow. */
 public final class TestFrames {

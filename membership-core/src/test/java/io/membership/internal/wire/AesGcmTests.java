@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Random;
 
 import io.membership.Keyring;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

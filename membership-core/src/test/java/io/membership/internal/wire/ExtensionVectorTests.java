@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 
 import io.membership.cluster.internal.AnnouncedTags;
 import io.membership.internal.spi.ExtensionMessage;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.Random;
 
 import io.membership.internal.runtime.DropReason;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Tag;

@@ -8,7 +8,6 @@ import java.util.HexFormat;
 import java.util.List;
 
 import io.membership.internal.runtime.DropReason;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

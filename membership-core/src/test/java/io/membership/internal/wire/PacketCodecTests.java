@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.membership.Keyring;
-import io.membership.internal.spi.WireDrop;
 import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.membership.internal.runtime.DropReason;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Tag;

@@ -11,7 +11,6 @@ import io.membership.Keyring;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Tag;

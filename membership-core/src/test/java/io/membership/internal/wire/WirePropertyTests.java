@@ -8,7 +8,6 @@ import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.spi.SafeText;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;
 import io.membership.testing.Draw;

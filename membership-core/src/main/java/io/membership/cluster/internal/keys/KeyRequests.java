@@ -13,11 +13,11 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.membership.Keyring;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.internal.wire.WireBytes;
+import io.membership.internal.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -8,10 +8,10 @@ import io.membership.cluster.internal.query.QueryReceiver;
 import io.membership.cluster.internal.query.Replies;
 import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.context.PauseDetector;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
+import io.membership.internal.wire.WireDrop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

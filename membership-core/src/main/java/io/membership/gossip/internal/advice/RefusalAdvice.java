@@ -11,7 +11,7 @@ import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
-import io.membership.internal.spi.WireDrop;
+import io.membership.internal.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
 
 import static java.util.Map.entry;

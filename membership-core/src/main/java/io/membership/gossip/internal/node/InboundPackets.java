@@ -17,11 +17,11 @@ import io.membership.gossip.internal.state.Reachability;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.spi.ExtensionHandler;
 import io.membership.internal.spi.ExtensionMessage;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.PacketCodec;
+import io.membership.internal.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
 
 /**

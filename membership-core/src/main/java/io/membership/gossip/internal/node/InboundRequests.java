@@ -20,11 +20,11 @@ import io.membership.internal.spi.ExtensionHandler;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.LimitedExecutor;
 import io.membership.internal.spi.MemoryBudget;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StreamCodec;
 import io.membership.internal.wire.WireBytes;
+import io.membership.internal.wire.WireDrop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,9 +6,9 @@ import io.membership.ProtocolVersions;
 import io.membership.gossip.internal.GossipDrop;
 import io.membership.gossip.internal.config.DefaultMemberlistConfig;
 import io.membership.internal.runtime.DropReason;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireBytes;
+import io.membership.internal.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects messages with contents that no valid member sends. Pure functions. */

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
+import io.membership.internal.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
 
 /**

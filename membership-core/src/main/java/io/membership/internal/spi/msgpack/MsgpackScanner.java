@@ -1,8 +1,8 @@
 package io.membership.internal.spi.msgpack;
 
 import io.membership.internal.runtime.FrameScanner;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
+import io.membership.internal.wire.WireDrop;
 
 /**
  * Finds the end of one msgpack value without decoding it, to split a stream into frames

@@ -21,7 +21,7 @@ import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.gossip.internal.state.Transitions;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.TransportDrop;
-import io.membership.internal.spi.WireDrop;
+import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.PrivateFields;

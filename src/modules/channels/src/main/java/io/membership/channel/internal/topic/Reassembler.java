@@ -7,7 +7,6 @@ import java.util.function.Consumer;
 
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.MemoryBudget;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +37,7 @@ final class Reassembler {
 		ByteReader prefix = new ByteReader(payload, segment.offset());
 		int continued = prefix.boundedVarint(segment.length());
 		if (continued > prefix.remaining()) {
-			throw new WireException(WireDrop.MALFORMED, "malformed segment: truncated");
+			throw WireException.malformed("malformed segment: truncated");
 		}
 		ByteBuffer continuation = ByteBuffer.wrap(payload, payload.length - prefix.remaining(), continued);
 		ByteReader in = new ByteReader(payload, continuation.limit());

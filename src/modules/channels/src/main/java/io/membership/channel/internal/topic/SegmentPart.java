@@ -5,7 +5,6 @@ import java.util.List;
 
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +54,7 @@ record SegmentPart(int segmentLength, int offset, Payload bytes) {
 		}
 		int offset = in.boundedVarint(segmentLength);
 		if (in.remaining() > segmentLength - offset) {
-			throw new WireException(WireDrop.MALFORMED, "malformed segment: a part exceeds its end");
+			throw WireException.malformed("malformed segment: a part exceeds its end");
 		}
 		return new SegmentPart(segmentLength, offset,
 				new Payload(payload.array(), payload.array().length - in.remaining()));

@@ -3,7 +3,6 @@ package io.membership.channel.internal.topic;
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
 import io.membership.internal.spi.ExtensionMessage;
-import io.membership.internal.spi.WireDrop;
 import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +70,7 @@ sealed interface TopicPacket {
 	private static long readBoundedNumber(ByteReader in) throws WireException {
 		long number = in.varint();
 		if (number < 0 || number > MAX_NUMBER) {
-			throw new WireException(WireDrop.TOO_LARGE, "number " + Long.toUnsignedString(number) + " is out of range");
+			throw WireException.tooLarge("number " + Long.toUnsignedString(number) + " is out of range");
 		}
 		return number;
 	}

@@ -1,4 +1,4 @@
-package io.membership.internal.spi;
+package io.membership.internal.wire;
 
 import io.membership.internal.runtime.DropReason;
 
