@@ -203,6 +203,22 @@ class ArrivalTests {
 	}
 
 	@Test
+	void aSeedThatHasSentNoMembersIsAwaitedWhileItAnswersPackets() {
+		SimulatedMember old = holder();
+		this.stores.get("old").broken = true;
+		SimulatedMember member = start("new", old.address());
+		advance(5);
+		this.cluster.simulation().network().inbound(old.address(), LinkConditions.GOOD.withStreamsBlocked());
+		advance(25);
+		assertThat(member.alive()).containsExactly("new");
+		assertThat(state(member)).isEqualTo(ArrivalState.FETCHING);
+		this.stores.get("old").broken = false;
+		this.cluster.simulation().network().inbound(old.address(), LinkConditions.GOOD);
+		advance(15);
+		assertFoundWithState(member);
+	}
+
+	@Test
 	void aMemberStopsFetchingWhenTheSeedIsGone() {
 		SimulatedMember old = holder();
 		this.stores.get("old").broken = true;
@@ -319,6 +335,29 @@ class ArrivalTests {
 		advance(10);
 		assertThat(members).allMatch((member) -> state(member).isEstablished());
 		assertThat(exchanges(members) - firstAttempts).isLessThan(15L * all.length);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3, 4, 5 })
+	void aColdStartWithEmptyStatesTakesOneGrace(int randomSeed) {
+		SimulatedCluster cold = Memberlists.cluster(randomSeed);
+		InetSocketAddress[] all = Stream.generate(cold.simulation()::nextAddress)
+			.limit(10)
+			.toArray(InetSocketAddress[]::new);
+		Delegates empty = Delegates.none().withUser(new UserDelegate() {
+
+			@Override
+			public void mergeRemoteState(byte[] state, boolean join) {
+			}
+
+		});
+		List<SimulatedMember> members = new ArrayList<>();
+		for (InetSocketAddress address : all) {
+			members.add(cold.startMemberlist("m" + members.size(), address, seeds(all), empty));
+			cold.advance(Duration.ofMillis(30));
+		}
+		cold.advance(Duration.ofSeconds(13));
+		assertThat(members).allMatch((member) -> state(member).isEstablished());
 	}
 
 	@ParameterizedTest

@@ -79,8 +79,8 @@ public final class Pinger {
 	}
 
 	/**
-	 * Pings an address for a diagnosis, and asks for the ack at the source of the packet
-	 * instead of the advertised address.
+	 * Pings an address that may not be a member, and asks for the ack at the source of
+	 * the packet instead of the advertised address.
 	 */
 	public void pingWithoutReplyAddress(InetSocketAddress address, Runnable answered, Runnable timedOut) {
 		sendAndExpectAck((sequence) -> {

@@ -280,7 +280,7 @@ public final class Arrival implements ArrivalSteps {
 		Duration timeout = (this.state == ArrivalState.SEARCHING) ? FIRST_PING_TIMEOUT
 				: this.context.config().transport().tcpTimeout();
 		whenDone(this.joiner.pingAny(unanswered, timeout), (running) -> {
-			// A ping over TCP also fails if a running member is out of connections.
+			// The failure detector decides about a present member, not one lost ping.
 			boolean present = this.evidence.addressesOwingState().anyMatch(this.table.presentAddresses()::contains);
 			if (!running && !present && this.pendingMerges.isEmpty()) {
 				conclude();
@@ -288,8 +288,18 @@ public final class Arrival implements ArrivalSteps {
 			else if (this.state == ArrivalState.SEARCHING) {
 				this.state = ArrivalState.FETCHING;
 			}
+			askOneOf(unanswered);
 			schedule(CHECK_INTERVAL, this::checkForRunningMembers);
 		});
+	}
+
+	/** The search picks its peer at random, so it can miss the one that is awaited. */
+	private void askOneOf(List<InetSocketAddress> awaited) {
+		if (isSearching() && this.pendingMerges.isEmpty()) {
+			peersByAge().filter((peer) -> awaited.contains(peer.address()) && !this.joiner.isBusyWith(peer.address()))
+				.findFirst()
+				.ifPresent(this.reconnector::tryMember);
+		}
 	}
 
 	private void conclude() {

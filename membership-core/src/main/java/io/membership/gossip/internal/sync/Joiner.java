@@ -183,27 +183,37 @@ public final class Joiner {
 			.map((exchange) -> exchange.address);
 	}
 
-	/**
-	 * Completes with whether a member answers a ping over TCP at any of the addresses.
-	 */
+	/** Completes with whether a member answers a ping at any of the addresses. */
 	CompletableFuture<Boolean> pingAny(List<InetSocketAddress> addresses, Duration timeout) {
 		CompletableFuture<Boolean> answered = new CompletableFuture<>();
 		Set<InetSocketAddress> open = new HashSet<>(addresses);
 		for (InetSocketAddress address : addresses) {
-			// Decide now, because the join may get its local state during the ping.
-			boolean seed = seedsAwaitingLocalState().anyMatch(address::equals);
-			this.streams.exchange(address, this.pinger.newPing(0, ""), timeout,
-					Streams.ReplyHandler.of((reply) -> answered.complete(true), (cause) -> {
-						if (seed && RefusalAdvice.isMismatch(cause)) {
-							this.evidence.onFailed(address, true, true, cause);
-						}
-						open.remove(address);
-						if (open.isEmpty()) {
-							answered.complete(false);
-						}
-					}));
+			ping(address, timeout, () -> answered.complete(true), () -> {
+				open.remove(address);
+				if (open.isEmpty()) {
+					answered.complete(false);
+				}
+			});
 		}
 		return addresses.isEmpty() ? CompletableFuture.completedFuture(false) : answered;
+	}
+
+	private void ping(InetSocketAddress address, Duration timeout, Runnable answered, Runnable failed) {
+		// Decide now, because the join may get its local state during the ping.
+		boolean seed = seedsAwaitingLocalState().anyMatch(address::equals);
+		this.streams.exchange(address, this.pinger.newPing(0, ""), timeout,
+				Streams.ReplyHandler.of((reply) -> answered.run(), (cause) -> {
+					if (seed && RefusalAdvice.isMismatch(cause)) {
+						this.evidence.onFailed(address, true, true, cause);
+					}
+					if (this.evidence.owesState(address)) {
+						// A member that is out of connections still answers packets.
+						this.pinger.pingWithoutReplyAddress(address, answered, failed);
+					}
+					else {
+						failed.run();
+					}
+				}));
 	}
 
 	/**
