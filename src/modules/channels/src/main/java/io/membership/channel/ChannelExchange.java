@@ -443,11 +443,10 @@ final class ChannelExchange {
 		// The pages of a handover go only to the peer. Those of a catch-up come only from
 		// it, unless this member may have made changes without any receiver.
 		PeerSearch pull = this.catchUp.search();
-		PeerSearch push = this.handover.search();
 		int sendFrom = PagedState.START;
 		int receiveFrom = PagedState.START;
-		if (push.owns(remote.exchange(), peer.name())) {
-			sendFrom = push.cursor(peer.name());
+		if (this.handover.search().owns(remote.exchange(), peer.name())) {
+			sendFrom = this.handover.cursor(remote.exchange());
 			receiveFrom = PagedState.END;
 		}
 		else if (pull.owns(remote.exchange(), peer.name())) {
@@ -466,6 +465,11 @@ final class ChannelExchange {
 			}
 			else if (this.catchUp.search().owns(remote.exchange(), peer.name())) {
 				this.catchUp.search().extendTransfer();
+				// A fetch carries only one page of the changes that had no receiver.
+				if (this.stateCalls.isPaged() && receiveFrom == PagedState.START && !this.catchUp.hasState()
+						&& difference.length >= ReplicatedState.PAGE_BYTES) {
+					this.handover.onChangeDeferred();
+				}
 			}
 			send(peer, new Difference(this.channel.name(), this.localName, remote.exchange(), false,
 					this.stateCalls.withCursor(digest, receiveFrom), difference));

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeoutException;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
+import io.membership.channel.internal.PagedState;
 import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.LruMap;
 import io.membership.internal.spi.NodeRuntime;
@@ -47,6 +48,9 @@ final class Handover {
 	/** What the exchanges of this round have sent. */
 	private final Map<Long, Page> pagesByExchange = new LruMap<>(MAX_REMEMBERED_REQUESTERS);
 
+	/** Where the page of each exchange of this round begins. */
+	private final Map<Long, Integer> cursorsByExchange = new LruMap<>(MAX_REMEMBERED_REQUESTERS);
+
 	private long deferredCount;
 
 	private long deferredBeforeRound;
@@ -63,11 +67,24 @@ final class Handover {
 					.filter((member) -> member.status() != MemberStatus.LEAVING)
 					.sorted(PeerSearch.BY_AGE.reversed())
 					.toList(),
-				(peer, number) -> exchange.sendRequest(peer, number, true), () -> endRound(false));
+				this::sendRequest, () -> endRound(false));
 	}
 
 	PeerSearch search() {
 		return this.search;
+	}
+
+	/**
+	 * Only the request that directly follows a page continues after it. A repeated one
+	 * may reach a new process of the same name, which lacks the earlier pages.
+	 */
+	private void sendRequest(ClusterMember peer, long exchange) {
+		this.cursorsByExchange.put(exchange, this.search.takeCursor(peer.name()));
+		this.exchange.sendRequest(peer, exchange, true);
+	}
+
+	int cursor(long exchange) {
+		return this.cursorsByExchange.getOrDefault(exchange, PagedState.START);
 	}
 
 	void onChangeDeferred() {
@@ -180,6 +197,7 @@ final class Handover {
 		}
 		this.search.finish();
 		this.pagesByExchange.clear();
+		this.cursorsByExchange.clear();
 		if (!this.queued.isEmpty()) {
 			this.waiting.addAll(this.queued);
 			this.queued.clear();

@@ -170,6 +170,13 @@ final class PeerSearch {
 		return this.cursorsByMember.getOrDefault(member, PagedState.START);
 	}
 
+	/** Returns the cursor, and resets it to the first page. */
+	int takeCursor(String member) {
+		int cursor = cursor(member);
+		this.cursorsByMember.remove(member);
+		return cursor;
+	}
+
 	/** Makes the next page follow the one that was transferred with this member. */
 	void advanceCursor(String member, int cursor) {
 		if (this.running) {

@@ -218,7 +218,11 @@ final class MapTable implements SizedState, PagedState {
 		ByteReader in = new ByteReader(change, 0);
 		long now = this.clock.millis();
 		try {
-			boolean senderIsLoaded = hasLoadedBit(in.boundedVarint(MAX_CURSOR));
+			int header = in.boundedVarint(MAX_CURSOR);
+			boolean isDifference = header > 1;
+			// A write or a full page is only a part of the sender's map. If the sender
+			// crashes before the rest has arrived, the loader must still run.
+			boolean complete = in.isAtEnd() || (isDifference && change.length < PAGE_BYTES);
 			while (!in.isAtEnd()) {
 				MapEntry entry = MapEntry.read(in, now, this.retentionMillis);
 				if (!this.clock.observe(entry.timestamp())) {
@@ -229,7 +233,7 @@ final class MapTable implements SizedState, PagedState {
 					refuse("the maps are at twice their limit. Raise membership.limits.memory or the heap");
 				}
 			}
-			if (senderIsLoaded) {
+			if (complete && hasLoadedBit(header)) {
 				markLoaded();
 			}
 		}

@@ -43,6 +43,8 @@ class MapPagingTests {
 
 	private final SimulatedCluster world = SimulatedCluster.of(0).seed(3).start();
 
+	private final Map<String, String> database = new HashMap<>();
+
 	@BeforeEach
 	void delayMessages() {
 		this.world.simulation().network().conditions(LinkConditions.GOOD.withLatency(LATENCY, LATENCY));
@@ -129,12 +131,68 @@ class MapPagingTests {
 			.withRootCauseInstanceOf(TimeoutException.class);
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void theLoaderRunsIfTheOnlySourceCrashesBetweenPages(boolean steadyWrites) {
+		Node source = new Node("source", null, MEMORY).fetch();
+		source.fill(KEYS, "a");
+		this.world.await(source.maps.load());
+		this.world.advance(MINUTE);
+		if (steadyWrites) {
+			source.keepWriting();
+		}
+		KEYS.forEach((key) -> this.database.put(key, "a"));
+		Node newcomer = new Node("newcomer", source, MEMORY);
+		this.world.await("a page", () -> newcomer.count("a") > 0, MINUTE);
+		source.member.crash();
+		assertThat(newcomer.count("a")).isLessThan(KEYS.size());
+		this.world.await(newcomer.fetch().maps.load());
+		assertThat(newcomer.count("a")).isEqualTo(KEYS.size());
+	}
+
+	@Test
+	void aHandoverStartsAgainIfItsReceiverRestartsBetweenPages() {
+		Node other = new Node("other", null, MEMORY).fetch();
+		Node leaver = new Node("leaver", other, MEMORY).fetch();
+		leaver.channels().setLeaveTimeout(MINUTE);
+		this.world.advance(MINUTE);
+		List.of("c", "d", "b").forEach((letter) -> leaver.fill(KEYS, letter));
+		CompletableFuture<?> flushed = leaver.map.flush();
+		this.world.await("two pages", () -> other.count("b") > KEYS.size() / 2, MINUTE);
+		// Lets the confirmation of the second page arrive.
+		this.world.advance(Duration.ofMillis(120));
+		other.member.crash();
+		other.member.start();
+		Node restarted = new Node(other.member);
+		this.world.await(flushed);
+		assertThat(restarted.count("b")).isEqualTo(KEYS.size());
+	}
+
+	@Test
+	void aFlushCoversAllPagesThatWereWrittenBeforeTheStart() throws Exception {
+		Node other = new Node("other", null, MEMORY).fetch();
+		Node writer = new Node("writer", other, MEMORY).fetch();
+		writer.member.stop();
+		writer.fill(KEYS, "b");
+		this.world.advance(MINUTE);
+		writer.member.cluster().start();
+		this.world.await(writer.map.flush());
+		assertThat(other.count("b")).isEqualTo(KEYS.size());
+	}
+
 	/** Waits until the others have given up on the member, and keep nothing for it. */
 	private void overwriteInIsolation(Node node) {
 		this.world.partition(node.member);
 		this.world.advance(MINUTE.multipliedBy(2));
 		node.fill(KEYS, "b");
 		this.world.advance(MINUTE);
+	}
+
+	private SimulatedMember start(String name, Node seed, long memory) {
+		List<String> seeds = (seed != null) ? List.of(seed.member.joinAddress()) : List.of();
+		return this.world.start(name,
+				(config) -> config.withMemberlist((gossip) -> gossip.withSeeds((all) -> all.withAddresses(seeds))
+					.withLimits((limits) -> limits.withMemory(memory))));
 	}
 
 	private static List<String> keys(int count) {
@@ -154,14 +212,15 @@ class MapPagingTests {
 		private final ReplicatedMap<String> map;
 
 		Node(String name, Node seed, long memory) {
-			List<String> seeds = (seed != null) ? List.of(seed.member.joinAddress()) : List.of();
-			this.member = MapPagingTests.this.world.start(name,
-					(config) -> config.withMemberlist((gossip) -> gossip.withSeeds((all) -> all.withAddresses(seeds))
-						.withLimits((limits) -> limits.withMemory(memory))));
+			this(start(name, seed, memory));
+		}
+
+		Node(SimulatedMember member) {
+			this.member = member;
 			this.maps = new DefaultReplicatedMaps(this.member.cluster(), new PayloadConverter(new UnusedCodec()), "",
 					Duration.ofHours(1), (event) -> {
 					});
-			this.map = this.maps.create("map", String.class);
+			this.map = this.maps.create("map", String.class, () -> MapPagingTests.this.database);
 		}
 
 		InternalChannels channels() {
