@@ -16,6 +16,7 @@ import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.DefaultMember;
 import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.MemberDetails;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +88,7 @@ final class EventLists implements Checker {
 
 		private final Map<String, Listed> list = new HashMap<>();
 
-		/** The latest run of each member that gossip has known since its last join. */
+		/** The run of each member's last join, or else the first one seen after it. */
 		private final Map<String, Long> runs = new HashMap<>();
 
 		/** The differences that coalescing may explain, and when each was first seen. */
@@ -107,7 +108,11 @@ final class EventLists implements Checker {
 			this.pending.keySet().removeIf((difference) -> difference.startsWith(about(member.name())));
 			this.list.compute(member.name(), (name, before) -> member.isPresent() ? new Listed(member) : null);
 			if (type == MemberChange.JOINED) {
-				this.runs.remove(member.name());
+				// By the next look, a delayed message may have brought back an earlier
+				// run.
+				this.runs.compute(member.name(),
+						(name, before) -> (member instanceof MemberDetails details && details.hasRunId())
+								? details.runId() : null);
 			}
 		}
 
