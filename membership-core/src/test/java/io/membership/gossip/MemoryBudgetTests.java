@@ -1,8 +1,6 @@
 package io.membership.gossip;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryType;
 import java.lang.ref.Reference;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -33,6 +31,7 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Eventually;
+import io.membership.testing.LiveHeap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -272,23 +271,13 @@ class MemoryBudgetTests {
 	private static long usedHeap() {
 		Deque<Long> readings = new ArrayDeque<>();
 		Eventually.await("a heap that does not shrink any more").until(() -> {
-			System.gc();
-			readings.addFirst(heapAfterCollection());
+			readings.addFirst(LiveHeap.measure());
 			return readings.stream()
 				.limit(STEADY)
 				.filter((reading) -> reading < readings.getFirst() + 100_000)
 				.count() == STEADY;
 		});
 		return readings.getFirst();
-	}
-
-	/** The current usage would include the buffers that threads have taken since. */
-	private static long heapAfterCollection() {
-		return ManagementFactory.getMemoryPoolMXBeans()
-			.stream()
-			.filter((pool) -> pool.getType() == MemoryType.HEAP)
-			.mapToLong((pool) -> pool.getCollectionUsage().getUsed())
-			.sum();
 	}
 
 }

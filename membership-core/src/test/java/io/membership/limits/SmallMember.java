@@ -23,6 +23,7 @@ import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.InternalMemberlist;
+import io.membership.testing.LiveHeap;
 
 /**
  * A program that is a member of a cluster and answers questions about itself, one line
@@ -62,7 +63,7 @@ public final class SmallMember {
 			answer(switch (question) {
 				case "alive" -> alive(cluster);
 				case "probed" -> probed(cluster);
-				case "heap" -> Long.toString(usedHeap());
+				case "heap" -> Long.toString(LiveHeap.measure());
 				case "collect" -> Integer.toString(collectGarbage(Duration.ofSeconds(10)));
 				case "accusations" -> Long.toString(
 						InternalMemberlist.of(cluster.memberlist()).metrics().suspicions(SuspicionOutcome.STARTED));
@@ -104,11 +105,6 @@ public final class SmallMember {
 		ANSWERS.flush();
 	}
 
-	private static long usedHeap() {
-		System.gc();
-		return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-	}
-
 	/**
 	 * Keeps the garbage collector busy with a heap that is nearly full. Returns the
 	 * percentage of the time that it took.
@@ -116,7 +112,7 @@ public final class SmallMember {
 	private static int collectGarbage(Duration length) {
 		List<byte[]> kept = new ArrayList<>();
 		Runtime runtime = Runtime.getRuntime();
-		while (usedHeap() < runtime.maxMemory() * 3 / 4) {
+		while (LiveHeap.measure() < runtime.maxMemory() * 3 / 4) {
 			for (int i = 0; i < 20_000; i++) {
 				kept.add(new byte[16]);
 			}

@@ -27,6 +27,7 @@ import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.Tags;
+import io.membership.testing.LiveHeap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,7 +67,7 @@ class CatalogScaleTests {
 		Cluster seed = start("seed");
 		ServiceDiscovery source = discover(seed);
 		long encoded = populate(seed, source);
-		long heapBefore = usedHeap();
+		long heapBefore = LiveHeap.measure();
 
 		Cluster joiner = start("joiner");
 		ServiceDiscovery services = discover(joiner);
@@ -83,7 +84,7 @@ class CatalogScaleTests {
 		Duration took = Duration.ofNanos(System.nanoTime() - start);
 		Duration blocked = Duration.ofNanos(Math.max(joinerTask.get(), seedTask.get()));
 		TEN.forEach((name) -> assertThat(services.catalog().passing(name)).hasSize(MEMBERS));
-		long heap = usedHeap() - heapBefore;
+		long heap = LiveHeap.measure() - heapBefore;
 		MemoryBudget.Share memory = InternalCluster.of(joiner).memory().share(MemoryBudget.Use.SERVICES);
 		System.out.printf(
 				"Joined in %s; longest work on an event loop %s; heap %d bytes, estimated %d of %d; catalog %d bytes, received %d, sent %d%n",
@@ -160,11 +161,6 @@ class CatalogScaleTests {
 			longest.accumulateAndGet(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - before, Math::max);
 			tick(cluster, longest);
 		});
-	}
-
-	private static long usedHeap() {
-		System.gc();
-		return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
 	}
 
 }
