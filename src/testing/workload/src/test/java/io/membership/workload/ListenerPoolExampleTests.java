@@ -27,6 +27,7 @@ import io.membership.testing.Drain;
 import io.membership.testing.JsonApi;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.TestApplications;
+import jakarta.servlet.http.HttpServletResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -346,8 +347,11 @@ class ListenerPoolExampleTests {
 		}
 
 		@PostMapping("/notes")
-		void request() {
+		void request(HttpServletResponse response) throws IOException {
 			publishOnceReleased(1);
+			// Graceful shutdown waits for the servlet, but not for a buffered response.
+			response.setContentLength(0);
+			response.flushBuffer();
 		}
 
 		@OnOwner("notes")

@@ -1,5 +1,7 @@
 package io.membership.discovery.integration;
 
+import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -27,6 +29,7 @@ import io.membership.gossip.SeedProvider;
 import io.membership.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.testing.TestApplications;
+import jakarta.servlet.http.HttpServletResponse;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -252,10 +255,13 @@ class ServiceLifecycleTests {
 		}
 
 		@GetMapping("/")
-		int stocks() {
+		void stocks(HttpServletResponse response) throws IOException {
 			this.requested.complete(true);
 			this.released.join();
-			return this.catalog.passing("stock").size();
+			// Graceful shutdown waits for the servlet, but not for a buffered response.
+			try (PrintWriter body = response.getWriter()) {
+				body.print(this.catalog.passing("stock").size());
+			}
 		}
 
 		@EventListener(WebServerInitializedEvent.class)
