@@ -55,7 +55,7 @@
 	<properties>
 		<!-- Fixed: builds of the same commit produce the same bytes. -->
 		<project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-		<java.version>17</java.version>
+		<java.version>25</java.version>
 		<maven.compiler.release>${java.version}</maven.compiler.release>
 		<maven.compiler.parameters>true</maven.compiler.parameters>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
