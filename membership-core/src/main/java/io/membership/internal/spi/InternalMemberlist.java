@@ -51,6 +51,13 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 		return Exposure.isOnOneMachine(config());
 	}
 
+	/**
+	 * Names the application, so that a joining member can distinguish its own
+	 * application's refusal from another's. Peers only receive a short hash.
+	 * @param name applies immediately and to later runs; empty if it is unknown
+	 */
+	void setApplicationName(String name);
+
 	/** Returns whether the member has found its cluster in its latest run. */
 	ArrivalState arrivalState();
 

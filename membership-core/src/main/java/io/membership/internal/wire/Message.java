@@ -249,12 +249,13 @@ public interface Message {
 	 * @param userState opaque state of the application; empty if there is none
 	 * @param searching whether this must not be taken for the cluster's state, because
 	 * the sender has not found its cluster yet. Go members never send it
+	 * @param application the hash of the name of the sender's application; 0 if unknown
 	 */
-	record PushPull(boolean join, List<NodeState> nodes, byte[] userState, boolean searching) implements Message {
+	record PushPull(boolean join, List<NodeState> nodes, byte[] userState, boolean searching, int application) implements Message {
 
-		/** Creates the state of an established member. */
+		/** Creates the state of an established member of an unknown application. */
 		public PushPull(boolean join, List<NodeState> nodes, byte[] userState) {
-			this(join, nodes, userState, false);
+			this(join, nodes, userState, false, 0);
 		}
 
 		@Override

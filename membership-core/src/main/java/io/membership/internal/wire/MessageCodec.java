@@ -153,7 +153,7 @@ public final class MessageCodec {
 			nodes.add(MessageSchemas.readNodeState(in));
 		}
 		return new Message.PushPull(header.join(), Collections.unmodifiableList(nodes),
-				in.raw(header.userStateLength()), header.searching());
+				in.raw(header.userStateLength()), header.searching(), header.application());
 	}
 
 	private static void writePushPull(MsgpackWriter out, Message.PushPull message) {

@@ -13,8 +13,9 @@ import io.membership.internal.spi.msgpack.StructWriter;
  * @param userStateLength the declared length of the user state
  * @param join whether the initiator is joining
  * @param searching whether the sender has not found its cluster yet
+ * @param application the hash of the name of the sender's application, or 0
  */
-record PushPullHeader(int nodes, int userStateLength, boolean join, boolean searching) {
+record PushPullHeader(int nodes, int userStateLength, boolean join, boolean searching, int application) {
 
 	/** Reads a header and checks it against the limits. */
 	static PushPullHeader read(MsgpackReader in) throws WireException {
@@ -23,7 +24,7 @@ record PushPullHeader(int nodes, int userStateLength, boolean join, boolean sear
 				MessageLimits.checkInbound("number of nodes", fields.i64("Nodes"), MessageLimits.MAX_NODES),
 				MessageLimits.checkInbound("user state length", fields.i64("UserStateLen"),
 						MessageLimits.MAX_USER_BYTES),
-				fields.bool("Join"), fields.bool("Searching"));
+				fields.bool("Join"), fields.bool("Searching"), fields.u16("App"));
 	}
 
 	static void write(MsgpackWriter out, Message.PushPull message) {
@@ -36,6 +37,7 @@ record PushPullHeader(int nodes, int userStateLength, boolean join, boolean sear
 		if (message.searching()) {
 			fields.bool("Searching", true);
 		}
+		fields.optionalU16("App", message.application());
 	}
 
 }

@@ -38,7 +38,7 @@ class ExtensionVectorTests {
 	static Stream<Arguments> streams() {
 		Message.NodeState exited = new Message.NodeState("a", IP, 7946, null, 3, 2, VSN, ALL, RUN, true);
 		return Stream.of(arguments("push-pull", new Message.PushPull(false, List.of(exited), new byte[0])),
-				arguments("push-pull-searching", new Message.PushPull(true, List.of(), new byte[0], true)));
+				arguments("push-pull-searching", new Message.PushPull(true, List.of(), new byte[0], true, 0)));
 	}
 
 	static Stream<Arguments> serf() {

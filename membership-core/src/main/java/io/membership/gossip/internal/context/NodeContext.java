@@ -1,5 +1,9 @@
 package io.membership.gossip.internal.context;
 
+import java.nio.charset.StandardCharsets;
+import java.util.function.IntSupplier;
+import java.util.zip.CRC32;
+
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.AddressStatus;
 import io.membership.gossip.internal.MemberlistMetrics;
@@ -24,20 +28,41 @@ import io.membership.internal.spi.RunningListeners;
  * fire
  * @param addressStatus whether the advertised address works
  * @param runId the id of this run, see {@link io.membership.gossip.Membership#runId()}
+ * @param applicationHash supplies {@link #application()}, which can be set after the start
  */
 public record NodeContext(MemberlistConfig config, NodeRuntime runtime, RunningListeners runningListeners,
 		MemberlistMetrics metrics, Refusals refusals, MemoryBudget memory, BacklogCounter eventBacklog,
-		BacklogCounter topicBacklog, PauseDetector pauseDetector, AddressStatus addressStatus, long runId) {
+		BacklogCounter topicBacklog, PauseDetector pauseDetector, AddressStatus addressStatus, long runId, IntSupplier applicationHash) {
 
 	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, RunningListeners runningListeners,
-			MemberlistMetrics metrics, MemoryBudget memory) {
+			MemberlistMetrics metrics, MemoryBudget memory, IntSupplier applicationHash) {
 		metrics.resetForNewRun(runtime.nanoTime());
 		AddressStatus addressStatus = new AddressStatus();
 		metrics.setAddressStatus(addressStatus);
 		return new NodeContext(config, runtime, runningListeners, metrics, new Refusals(config, runtime, metrics),
 				memory, metrics.eventBacklog(), metrics.topicBacklog(),
 				new PauseDetector(runtime, metrics, config.probe().timeout().toNanos()), addressStatus,
-				Math.max(1, runtime.wallClock().toEpochMilli()));
+				Math.max(1, runtime.wallClock().toEpochMilli()), applicationHash);
+	}
+
+	/**
+	 * Hashes an application's name for the wire.
+	 * @return a value from 1 to 65535, or 0 for an empty name
+	 */
+	public static int hashApplication(String name) {
+		CRC32 checksum = new CRC32();
+		checksum.update(name.getBytes(StandardCharsets.UTF_8));
+		return name.isEmpty() ? 0 : 1 + (int) (checksum.getValue() % 0xffff);
+	}
+
+	/** Returns the hash of this application's name, or 0 if it is unknown. */
+	public int application() {
+		return this.applicationHash.getAsInt();
+	}
+
+	/** Returns whether a peer's hash is this application's. An unknown one counts as such. */
+	public boolean isOwnApplication(int hash) {
+		return hash == 0 || hash == application();
 	}
 
 	/** Returns the name of the local member. */

@@ -122,6 +122,9 @@ public final class GossipCore {
 
 	private volatile @Nullable GossipParts parts;
 
+	/** The hash of the application's name; 0 if it is unknown. */
+	volatile int application;
+
 	/**
 	 * Creates a member that is not started.
 	 * @param delegates the callbacks of the application or the layer
@@ -255,7 +258,7 @@ public final class GossipCore {
 		MemoryBudget memory = createMemoryBudget(this.config, this.transportFactory);
 		this.metrics.setMemoryBudget(memory);
 		GossipParts started = new GossipParts(this.config, memory, local, transport, this.delegates, this.layer,
-				this.memberView, this.subscribers, this.runningListeners, this.metrics, seeds, this.parts);
+				this.memberView, this.subscribers, this.runningListeners, this.metrics, () -> this.application, seeds, this.parts);
 		this.parts = started;
 		NodeRuntime runtime = transport.runtime();
 		this.applicationCalls.open(runtime, runtime.blockingExecutor());

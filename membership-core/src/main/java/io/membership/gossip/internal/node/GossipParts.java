@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
@@ -185,15 +186,16 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	 * @param subscribers the listeners of the application
 	 * @param runningListeners tracks the calls of listeners and delegates
 	 * @param metrics the counters and gauges of the member
+	 * @param application supplies the hash of the application's name
 	 * @param resolver resolves the host names of seeds
 	 * @param before the parts of the member's previous run, if there was one
 	 */
 	GossipParts(MemberlistConfig config, MemoryBudget memory, LocalAddress localAddress, DetachableTransport transport,
 			Delegates delegates, Reconnector.@Nullable FirstJoinListener layer, MemberView view,
 			Subscribers<Notice> subscribers, RunningListeners runningListeners, MemberlistMetrics metrics,
-			SeedResolver resolver, @Nullable GossipParts before) {
+			IntSupplier application, SeedResolver resolver, @Nullable GossipParts before) {
 		NodeRuntime runtime = transport.runtime();
-		this.context = NodeContext.create(config, runtime, runningListeners, metrics, memory);
+		this.context = NodeContext.create(config, runtime, runningListeners, metrics, memory, application);
 		this.localAddress = localAddress;
 		this.transport = transport;
 		this.table = new MemberTable(this.context, view, this::onNodeChanged);
@@ -253,7 +255,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				this.capabilityRepair);
 
 		// Build push/pull and the parts that join, leave and diagnose.
-		LocalState localState = new LocalState(this.table, this.nameClaims, this.delegateDispatcher, this);
+		LocalState localState = new LocalState(this.context, this.table, this.nameClaims, this.delegateDispatcher, this);
 		this.pushPull = new PushPull(this.context, this.table, this.streams, localState,
 				new StateMerger(this.context, this.table, this.aliveGate, aliveValidator,
 						this.queues.membershipUpdates(), this.delegateDispatcher, this));

@@ -3,6 +3,7 @@ package io.membership.gossip.internal.sync;
 import java.util.List;
 import java.util.function.Consumer;
 
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.state.NameClaims;
 import io.membership.gossip.internal.table.MemberTable;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalState {
 
+	private final NodeContext context;
+
 	private final MemberTable table;
 
 	private final NameClaims nameClaims;
@@ -27,7 +30,8 @@ public final class LocalState {
 
 	private final ArrivalListener arrival;
 
-	public LocalState(MemberTable table, NameClaims nameClaims, DelegateDispatcher delegates, ArrivalListener arrival) {
+	public LocalState(NodeContext context, MemberTable table, NameClaims nameClaims, DelegateDispatcher delegates, ArrivalListener arrival) {
+		this.context = context;
 		this.table = table;
 		this.nameClaims = nameClaims;
 		this.delegates = delegates;
@@ -52,7 +56,7 @@ public final class LocalState {
 			}
 			else {
 				consumer.accept(
-						new Message.PushPull(join, collectNodeStates(), state.bytes(), searching || !state.current()));
+						new Message.PushPull(join, collectNodeStates(), state.bytes(), searching || !state.current(), this.context.application()));
 			}
 		});
 	}

@@ -317,7 +317,7 @@ public final class PushPull {
 		return !this.context.addressStatus().isUnreachable() ? state
 				: new Message.PushPull(state.join(),
 						state.nodes().stream().filter((node) -> !this.context.isSelf(node.name())).toList(),
-						state.userState(), state.searching());
+						state.userState(), state.searching(), state.application());
 	}
 
 	/**

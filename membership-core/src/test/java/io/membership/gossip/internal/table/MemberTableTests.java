@@ -48,7 +48,7 @@ class MemberTableTests {
 				.withGossip((gossip) -> gossip.withToTheDeadTime(Duration.ofSeconds(30)))
 				.withMembers((members) -> members.withDeadMemberRetention(Duration.ofSeconds(30))),
 			this.runtime, new RunningListeners(), new MemberlistMetrics(0, new MailboxMetrics()),
-			new MemoryBudget(1L << 30));
+			new MemoryBudget(1L << 30), () -> 0);
 
 	private final MemberTable table = new MemberTable(this.context, this.view, (node, status) -> {
 	});
