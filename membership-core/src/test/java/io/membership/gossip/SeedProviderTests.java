@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import ch.qos.logback.classic.Level;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.spi.CompositeSeedProvider;
@@ -220,7 +221,7 @@ class SeedProviderTests {
 				() -> InternalMemberlist.of(member.memberlist()).metrics().count(Counter.REJOIN_ATTEMPTS) == 1,
 				Duration.ofMinutes(10));
 		assertThat(InternalMemberlist.of(member.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED))
-			.isEqualTo(SeedSource.MAX_DISCOVERED_SEEDS);
+			.isEqualTo(SeedResolver.MAX_DISCOVERED_SEEDS);
 		assertThat(many).as("what the provider returned is left as it was").hasSize(5000).startsWith("10.9.0.1:7946");
 	}
 

@@ -113,6 +113,16 @@ public record JoinAddress(String host, int port) {
 		return new JoinAddress(host, port.isEmpty() ? defaultPort : parsePort(text, port));
 	}
 
+	/** Returns whether a seed is valid, and its host is a name, not a literal address. */
+	public static boolean isHostName(String seed) {
+		try {
+			return Addresses.literal(parse(seed, 1).host()) == null;
+		}
+		catch (IllegalArgumentException ex) {
+			return false;
+		}
+	}
+
 	private static void rejectOtherNotations(String text) {
 		Matcher srv = SRV_NOTATION.matcher(text);
 		if (srv.matches()) {

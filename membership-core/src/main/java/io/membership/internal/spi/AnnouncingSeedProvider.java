@@ -26,6 +26,16 @@ public interface AnnouncingSeedProvider extends SeedProvider, AutoCloseable {
 		return 0;
 	}
 
+	/**
+	 * Returns whether the member behind a seed has stopped announcing itself. Such a seed
+	 * is worth a try, but its address may now belong to a stranger. Must not block.
+	 * @param seed one of the latest result of {@link #seeds()}
+	 * @return whether its announcement has expired
+	 */
+	default boolean isExpired(String seed) {
+		return false;
+	}
+
 	/** Withdraws the announcement. Idempotent. */
 	@Override
 	void close();

@@ -19,7 +19,6 @@ import io.membership.gossip.internal.send.Pinger;
 import io.membership.gossip.internal.send.Streams;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.sync.SeedResolver;
-import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +34,7 @@ public final class SeedCheck {
 	private static final Duration TCP_TIMEOUT = Duration.ofSeconds(4);
 
 	/** Maximum number of addresses that one check pings. */
-	private static final int MAX_TARGETS = SeedSource.MAX_DISCOVERED_SEEDS;
+	private static final int MAX_TARGETS = SeedResolver.MAX_DISCOVERED_SEEDS;
 
 	/** With TLS, the first ping and its ack each wait for a handshake. */
 	private static final int PING_ATTEMPTS_WITH_TLS = 6;

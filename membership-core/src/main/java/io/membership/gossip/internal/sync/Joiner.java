@@ -222,7 +222,7 @@ public final class Joiner {
 	 * each host name; the lookups omit this member's own addresses
 	 */
 	void resolveSeeds(List<String> seeds, Consumer<List<SeedResolver.Lookup>> results) {
-		Map<Boolean, List<String>> byKind = seeds.stream().collect(Collectors.partitioningBy(SeedSource::isHostName));
+		Map<Boolean, List<String>> byKind = seeds.stream().collect(Collectors.partitioningBy(JoinAddress::isHostName));
 		List<List<String>> batches = new ArrayList<>();
 		batches.add(byKind.getOrDefault(false, List.of()));
 		byKind.getOrDefault(true, List.of()).forEach((name) -> batches.add(List.of(name)));
@@ -238,7 +238,7 @@ public final class Joiner {
 	private SeedResolver.Lookup withoutSelf(SeedResolver.Lookup lookup) {
 		return new SeedResolver.Lookup(lookup.seed(),
 				lookup.addresses().stream().filter((address) -> !this.localAddress.isOwnAddress(address)).toList(),
-				lookup.error());
+				lookup.error(), lookup.failure());
 	}
 
 	boolean isClosed() {

@@ -1,5 +1,6 @@
 package io.membership.gossip.internal.sync;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -33,6 +34,9 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 public final class SeedResolver {
+
+	/** Maximum number of addresses used from one provider call; most may be stale. */
+	public static final int MAX_DISCOVERED_SEEDS = 512;
 
 	/** How long the providers and the name server can delay startup. */
 	private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(1);
@@ -83,21 +87,27 @@ public final class SeedResolver {
 		return this.providers;
 	}
 
+	/** Resolves one seed, possibly from the JVM's cache. */
+	public CompletableFuture<Lookup> resolve(String seed) {
+		return resolve(seed, false);
+	}
+
 	/**
 	 * Resolves one seed. The future never fails, and may complete on any thread.
 	 * @param seed see {@link JoinAddress}
+	 * @param fresh whether to bypass the JVM's cache, and to report a failure as one
 	 */
-	public CompletableFuture<Lookup> resolve(String seed) {
+	public CompletableFuture<Lookup> resolve(String seed, boolean fresh) {
 		try {
 			JoinAddress address = JoinAddress.parse(seed, this.config.network().seedPort());
 			InetAddress literal = Addresses.literal(address.host());
 			return (literal != null)
 					? CompletableFuture.completedFuture(
-							new Lookup(seed, List.of(new InetSocketAddress(literal, address.port())), null))
+							new Lookup(seed, List.of(new InetSocketAddress(literal, address.port())), null, null))
 					: startOrShareLookup(seed, address);
 		}
 		catch (IllegalArgumentException ex) {
-			return CompletableFuture.completedFuture(new Lookup(seed, List.of(), ex.getMessage()));
+			return CompletableFuture.completedFuture(new Lookup(seed, List.of(), ex.getMessage(), null));
 		}
 	}
 
@@ -116,11 +126,11 @@ public final class SeedResolver {
 
 	private Lookup lookUpHost(String seed, JoinAddress address) {
 		try {
-			return new Lookup(seed, preferReachable(address.resolve(this.resolver)), null);
+			return new Lookup(seed, preferReachable(address.resolve(this.resolver)), null, null);
 		}
 		catch (UnknownHostException | RuntimeException ex) {
 			logger.debug("A seed cannot be resolved", ex);
-			return new Lookup(seed, List.of(), "the host name is unknown");
+			return new Lookup(seed, List.of(), "the host name is unknown", null);
 		}
 	}
 
@@ -161,7 +171,7 @@ public final class SeedResolver {
 			CompletableFuture<List<String>> call = callProvider(provider);
 			this.startupCalls.put(provider, call);
 			all = CompletableFuture.allOf(all, call.exceptionally((failure) -> List.of())
-				.thenCompose((seeds) -> resolveAll(seeds.stream().limit(SeedSource.MAX_DISCOVERED_SEEDS).toList(),
+				.thenCompose((seeds) -> resolveAll(seeds.stream().limit(MAX_DISCOVERED_SEEDS).toList(),
 						lookups)));
 		}
 		Futures.await(all, STARTUP_TIMEOUT);
@@ -193,8 +203,10 @@ public final class SeedResolver {
 	 * @param seed the seed as it is configured
 	 * @param addresses its addresses
 	 * @param error why it has none, or {@code null}
+	 * @param failure why a fresh lookup got no answer; {@code null} if the lookup was not
+	 * fresh, the name does not exist, or the seed is invalid
 	 */
-	public record Lookup(String seed, List<InetSocketAddress> addresses, @Nullable String error) {
+	public record Lookup(String seed, List<InetSocketAddress> addresses, @Nullable String error, @Nullable IOException failure) {
 
 	}
 

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.membership.Addresses;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.SeedProvider;
 import io.membership.gossip.internal.Exposure;
@@ -41,9 +40,6 @@ public final class SeedSource {
 	 */
 	static final int MAX_JOINS_PER_ATTEMPT = 64;
 
-	/** Maximum number of addresses used from one provider call; most may be stale. */
-	public static final int MAX_DISCOVERED_SEEDS = Joiner.MAX_CONCURRENCY;
-
 	/** Interval at which repeated failures are logged. */
 	private static final Duration WARN_INTERVAL = Duration.ofMinutes(10);
 
@@ -71,22 +67,13 @@ public final class SeedSource {
 
 	/** Whether the seeds may resolve differently next time, as host names can. */
 	boolean hasDynamicSeeds() {
-		return !this.providers.isEmpty() || this.configuredSeeds.stream().anyMatch(SeedSource::isHostName);
-	}
-
-	static boolean isHostName(String address) {
-		try {
-			return Addresses.literal(JoinAddress.parse(address, 1).host()) == null;
-		}
-		catch (IllegalArgumentException ex) {
-			return false;
-		}
+		return !this.providers.isEmpty() || this.configuredSeeds.stream().anyMatch(JoinAddress::isHostName);
 	}
 
 	/** Returns the configured seeds, and those that the providers found last. */
 	public List<String> knownSeeds() {
 		Set<String> all = new LinkedHashSet<>(this.configuredSeeds);
-		this.providers.forEach((provider) -> provider.lastSeeds.stream().limit(MAX_DISCOVERED_SEEDS).forEach(all::add));
+		this.providers.forEach((provider) -> provider.lastSeeds.stream().limit(SeedResolver.MAX_DISCOVERED_SEEDS).forEach(all::add));
 		return List.copyOf(all);
 	}
 
@@ -113,7 +100,7 @@ public final class SeedSource {
 			return discovered;
 		}
 		List<String> some = new ArrayList<>(discovered);
-		int count = Math.min(MAX_DISCOVERED_SEEDS, some.size());
+		int count = Math.min(SeedResolver.MAX_DISCOVERED_SEEDS, some.size());
 		for (int i = 0; i < count; i++) {
 			int other = i + this.context.runtime().random().nextInt(some.size() - i);
 			some.set(i, some.set(other, some.get(i)));
