@@ -10,12 +10,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 import ch.qos.logback.classic.Level;
-import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.diagnosis.Diagnoser;
 import io.membership.gossip.internal.diagnosis.Findings;
 import io.membership.gossip.internal.node.DefaultMemberlist;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.gossip.internal.sync.Reconnector;
+import io.membership.internal.runtime.HostResolver;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -296,7 +296,7 @@ class DiagnosisTests {
 		return diagnose(member).findings().stream().map(Diagnosis.Finding::problem).toList();
 	}
 
-	private List<String> findings(JoinAddress.Resolver resolver) throws IOException {
+	private List<String> findings(HostResolver resolver) throws IOException {
 		InetSocketAddress address = this.cluster.simulation().nextAddress();
 		MemberlistConfig config = seeds("members.example").apply(MemberlistConfig.lan("a"))
 			.withNetwork((network) -> network.withBindAddress(address.getAddress()).withBindPort(address.getPort()));

@@ -1,14 +1,14 @@
 package io.membership.gossip.internal;
 
-import java.net.InetAddress;
+import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.membership.Addresses;
+import io.membership.internal.runtime.HostResolver;
 import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
@@ -47,15 +47,6 @@ public record JoinAddress(String host, int port) {
 	 * prefix length or a bare port.
 	 */
 	private static final Pattern NUMERIC_HOST_PATTERN = Pattern.compile("\\d{1,5}|[\\d*-]+\\.[\\d.*-]+");
-
-	/** Resolves host names; blocking. Replaced in tests. */
-	@FunctionalInterface
-	public interface Resolver {
-
-		/** Returns all addresses of a host. */
-		InetAddress[] resolve(String host) throws UnknownHostException;
-
-	}
 
 	/**
 	 * Parses an address.
@@ -186,7 +177,7 @@ public record JoinAddress(String host, int port) {
 	}
 
 	/** Resolves all addresses of the host; blocking. */
-	public List<InetSocketAddress> resolve(Resolver resolver) throws UnknownHostException {
+	public List<InetSocketAddress> resolve(HostResolver resolver) throws IOException {
 		return Stream.of(resolver.resolve(this.host)).map((ip) -> new InetSocketAddress(ip, this.port)).toList();
 	}
 

@@ -1,7 +1,9 @@
 package io.membership.internal.spi;
 
 import java.io.IOException;
+import java.net.InetAddress;
 
+import io.membership.internal.runtime.HostResolver;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportOptions;
 
@@ -25,6 +27,14 @@ public interface TransportFactory {
 	 */
 	default long maxMemory() {
 		return Runtime.getRuntime().maxMemory();
+	}
+
+	/**
+	 * Returns the resolver for the seeds of a new member.
+	 * @return the resolver of the network that the transports use
+	 */
+	default HostResolver newHostResolver() {
+		return InetAddress::getAllByName;
 	}
 
 	/**

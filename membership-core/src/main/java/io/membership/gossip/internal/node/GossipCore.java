@@ -26,7 +26,6 @@ import io.membership.gossip.MetadataDelegate;
 import io.membership.gossip.NetworkConfig;
 import io.membership.gossip.internal.DefaultMember;
 import io.membership.gossip.internal.Exposure;
-import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.config.DefaultMemberlistConfig;
@@ -34,6 +33,7 @@ import io.membership.gossip.internal.delegate.Notice;
 import io.membership.gossip.internal.rules.VersionRules;
 import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.table.MemberView;
+import io.membership.internal.runtime.HostResolver;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.spi.Futures;
 import io.membership.internal.spi.InternalMemberlist;
@@ -87,7 +87,7 @@ public final class GossipCore {
 
 	private final TransportFactory transportFactory;
 
-	private final JoinAddress.Resolver resolver;
+	private final HostResolver resolver;
 
 	private final MemberView memberView = new MemberView();
 
@@ -133,7 +133,7 @@ public final class GossipCore {
 	 * @param resolver resolves the host names of seeds
 	 */
 	public GossipCore(MemberlistConfig config, Delegates delegates, @Nullable ProtocolLayer layer,
-			TransportFactory transportFactory, JoinAddress.Resolver resolver) {
+			TransportFactory transportFactory, HostResolver resolver) {
 		this.config = transportFactory.isSimulated()
 				? config.withEncryption((encryption) -> encryption.withRequired(false)) : config;
 		this.delegates = delegates;
@@ -258,7 +258,8 @@ public final class GossipCore {
 		MemoryBudget memory = createMemoryBudget(this.config, this.transportFactory);
 		this.metrics.setMemoryBudget(memory);
 		GossipParts started = new GossipParts(this.config, memory, local, transport, this.delegates, this.layer,
-				this.memberView, this.subscribers, this.runningListeners, this.metrics, () -> this.application, seeds, this.parts);
+				this.memberView, this.subscribers, this.runningListeners, this.metrics, () -> this.application, seeds,
+				this.parts);
 		this.parts = started;
 		NodeRuntime runtime = transport.runtime();
 		this.applicationCalls.open(runtime, runtime.blockingExecutor());

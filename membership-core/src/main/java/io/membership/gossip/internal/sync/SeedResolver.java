@@ -21,9 +21,11 @@ import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.SeedProvider;
 import io.membership.gossip.internal.Exposure;
 import io.membership.gossip.internal.JoinAddress;
+import io.membership.internal.runtime.HostResolver;
 import io.membership.internal.spi.CompositeSeedProvider;
 import io.membership.internal.spi.Futures;
 import io.membership.internal.spi.LimitedExecutor;
+import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,14 +53,14 @@ public final class SeedResolver {
 
 	private final MemberlistConfig config;
 
-	private final JoinAddress.Resolver resolver;
+	private final HostResolver resolver;
 
 	private final Executor blockingExecutor;
 
 	private final Executor lookupExecutor;
 
-	/** The open lookups by seed, so that repeated attempts do not accumulate. */
-	private final Map<String, CompletableFuture<Lookup>> pendingLookups = new ConcurrentHashMap<>();
+	/** The open lookups by question, so that repeated attempts do not accumulate. */
+	private final Map<Question, CompletableFuture<Lookup>> pendingLookups = new ConcurrentHashMap<>();
 
 	private final List<SeedProvider> providers;
 
@@ -67,7 +69,7 @@ public final class SeedResolver {
 	 */
 	private final Map<SeedProvider, CompletableFuture<List<String>>> startupCalls = new ConcurrentHashMap<>();
 
-	public SeedResolver(MemberlistConfig config, JoinAddress.Resolver resolver, Executor blockingExecutor) {
+	public SeedResolver(MemberlistConfig config, HostResolver resolver, Executor blockingExecutor) {
 		this.config = config;
 		this.resolver = resolver;
 		this.blockingExecutor = blockingExecutor;
@@ -104,33 +106,37 @@ public final class SeedResolver {
 			return (literal != null)
 					? CompletableFuture.completedFuture(
 							new Lookup(seed, List.of(new InetSocketAddress(literal, address.port())), null, null))
-					: startOrShareLookup(seed, address);
+					: startOrShareLookup(new Question(seed, fresh), address);
 		}
 		catch (IllegalArgumentException ex) {
 			return CompletableFuture.completedFuture(new Lookup(seed, List.of(), ex.getMessage(), null));
 		}
 	}
 
-	private CompletableFuture<Lookup> startOrShareLookup(String seed, JoinAddress address) {
+	private CompletableFuture<Lookup> startOrShareLookup(Question question, JoinAddress address) {
 		CompletableFuture<Lookup> result = new CompletableFuture<>();
-		CompletableFuture<Lookup> earlier = this.pendingLookups.putIfAbsent(seed, result);
+		CompletableFuture<Lookup> earlier = this.pendingLookups.putIfAbsent(question, result);
 		return (earlier != null) ? earlier : result.completeAsync(() -> {
 			try {
-				return lookUpHost(seed, address);
+				return lookUpHost(question.seed(), address, question.fresh());
 			}
 			finally {
-				this.pendingLookups.remove(seed);
+				this.pendingLookups.remove(question);
 			}
 		}, this.lookupExecutor);
 	}
 
-	private Lookup lookUpHost(String seed, JoinAddress address) {
+	private Lookup lookUpHost(String seed, JoinAddress address, boolean fresh) {
+		HostResolver hosts = fresh ? this.resolver::resolveFresh : this.resolver;
 		try {
-			return new Lookup(seed, preferReachable(address.resolve(this.resolver)), null, null);
+			return new Lookup(seed, preferReachable(address.resolve(hosts)), null, null);
 		}
 		catch (UnknownHostException | RuntimeException ex) {
 			logger.debug("A seed cannot be resolved", ex);
 			return new Lookup(seed, List.of(), "the host name is unknown", null);
+		}
+		catch (IOException ex) {
+			return new Lookup(seed, List.of(), "the name server has failed: " + SafeText.of(ex.getMessage()), ex);
 		}
 	}
 
@@ -171,8 +177,7 @@ public final class SeedResolver {
 			CompletableFuture<List<String>> call = callProvider(provider);
 			this.startupCalls.put(provider, call);
 			all = CompletableFuture.allOf(all, call.exceptionally((failure) -> List.of())
-				.thenCompose((seeds) -> resolveAll(seeds.stream().limit(MAX_DISCOVERED_SEEDS).toList(),
-						lookups)));
+				.thenCompose((seeds) -> resolveAll(seeds.stream().limit(MAX_DISCOVERED_SEEDS).toList(), lookups)));
 		}
 		Futures.await(all, STARTUP_TIMEOUT);
 		return lookups.stream()
@@ -197,6 +202,9 @@ public final class SeedResolver {
 		}, this.blockingExecutor);
 	}
 
+	private record Question(String seed, boolean fresh) {
+	}
+
 	/**
 	 * The result of resolving a seed.
 	 *
@@ -206,7 +214,8 @@ public final class SeedResolver {
 	 * @param failure why a fresh lookup got no answer; {@code null} if the lookup was not
 	 * fresh, the name does not exist, or the seed is invalid
 	 */
-	public record Lookup(String seed, List<InetSocketAddress> addresses, @Nullable String error, @Nullable IOException failure) {
+	public record Lookup(String seed, List<InetSocketAddress> addresses, @Nullable String error,
+			@Nullable IOException failure) {
 
 	}
 

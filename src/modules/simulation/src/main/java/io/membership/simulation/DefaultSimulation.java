@@ -2,15 +2,18 @@ package io.membership.simulation;
 
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
+import io.membership.internal.runtime.HostResolver;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.spi.TransportFactory;
@@ -42,6 +45,8 @@ final class DefaultSimulation implements InternalSimulation {
 	private int nextNodeNumber;
 
 	private UnaryOperator<TransportFactory> transportDecorator = UnaryOperator.identity();
+
+	private Supplier<HostResolver> hostResolvers = () -> InetAddress::getAllByName;
 
 	DefaultSimulation(long seed) {
 		this.seed = seed;
@@ -120,6 +125,11 @@ final class DefaultSimulation implements InternalSimulation {
 			}
 
 			@Override
+			public HostResolver newHostResolver() {
+				return DefaultSimulation.this.hostResolvers.get();
+			}
+
+			@Override
 			public boolean isSimulated() {
 				return true;
 			}
@@ -135,6 +145,11 @@ final class DefaultSimulation implements InternalSimulation {
 	@Override
 	public void decorateTransports(UnaryOperator<TransportFactory> decorator) {
 		this.transportDecorator = decorator;
+	}
+
+	@Override
+	public void resolveHostsWith(Supplier<HostResolver> cached, HostResolver fresh) {
+		this.hostResolvers = () -> new CachedAndFresh(cached.get(), fresh);
 	}
 
 	private Transport bind(TransportOptions options) throws IOException {
@@ -237,6 +252,20 @@ final class DefaultSimulation implements InternalSimulation {
 	@Override
 	public String toString() {
 		return this.timeline.toString();
+	}
+
+	private record CachedAndFresh(HostResolver cached, HostResolver fresh) implements HostResolver {
+
+		@Override
+		public InetAddress[] resolve(String host) throws IOException {
+			return this.cached.resolve(host);
+		}
+
+		@Override
+		public InetAddress[] resolveFresh(String host) throws IOException {
+			return this.fresh.resolve(host);
+		}
+
 	}
 
 }

@@ -1,7 +1,9 @@
 package io.membership.simulation.internal;
 
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
+import io.membership.internal.runtime.HostResolver;
 import io.membership.internal.spi.TransportFactory;
 import io.membership.simulation.Simulation;
 
@@ -14,6 +16,13 @@ public interface InternalSimulation extends Simulation {
 
 	/** Decorates the transports of the members that are created afterward. */
 	void decorateTransports(UnaryOperator<TransportFactory> decorator);
+
+	/**
+	 * Replaces the name service of the members that are created afterward.
+	 * @param cached creates the ordinary lookup of each new process
+	 * @param fresh answers the lookups that bypass the cache
+	 */
+	void resolveHostsWith(Supplier<HostResolver> cached, HostResolver fresh);
 
 	/**
 	 * Binds members to any address of this simulation.
