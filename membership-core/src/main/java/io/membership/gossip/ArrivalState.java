@@ -20,13 +20,16 @@ public enum ArrivalState {
 	FIRST,
 
 	/**
-	 * A seed has another cluster name, key, TLS setting, or protocol, and no established
-	 * member has admitted this one within the {@linkplain SeedsConfig#grace() grace
-	 * period}.
+	 * An instance of the same application, or every seed that responds, has another
+	 * cluster name, key, TLS setting, or protocol, and the
+	 * {@linkplain SeedsConfig#grace() grace period} has passed.
 	 */
 	REFUSED,
 
-	/** A member is running, but its state did not arrive or was not merged in time. */
+	/**
+	 * No source of seeds has answered within a minute, or the state of a running member
+	 * did not arrive or was not merged in that time.
+	 */
 	FAILED;
 
 	/**

@@ -28,8 +28,8 @@ public interface SeedsConfig {
 
 	/**
 	 * How long a starting member searches for an established one before it concludes that
-	 * it is the {@linkplain ArrivalState#FIRST first}; 10 seconds by default. A member on
-	 * the loopback interface does not wait if its seeds' ports are closed.
+	 * it is the {@linkplain ArrivalState#FIRST first}; 10 seconds by default. A member
+	 * that is bound to the loopback interface does not wait.
 	 */
 	Duration grace();
 

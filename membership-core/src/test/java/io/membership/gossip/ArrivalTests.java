@@ -123,7 +123,7 @@ class ArrivalTests {
 			case "name" -> config.withLabel("blue");
 			case "key" -> withKey(config, 2);
 			default -> withKey(config.withLabel("blue"), 2);
-		}), Delegates.none());
+		}), storing("new"));
 		CompletableFuture<?> startup = startup(member);
 		advance(9.9);
 		assertThat(startup).isNotDone();

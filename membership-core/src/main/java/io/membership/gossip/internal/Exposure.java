@@ -56,12 +56,10 @@ public final class Exposure {
 
 	/**
 	 * Returns whether the cluster is on this machine alone. Otherwise, members on other
-	 * hosts may have this one as their seed, even if it has no seeds itself.
+	 * hosts may have this one as their seed, whatever its own seeds are.
 	 */
 	public static boolean isOnOneMachine(MemberlistConfig config) {
-		List<String> seeds = config.seeds().addresses();
-		return bindAddress(config).isLoopbackAddress() || (config.seeds().provider() == null && !seeds.isEmpty()
-				&& seeds.stream().allMatch((seed) -> loopbackAddressOf(seed) != null));
+		return bindAddress(config).isLoopbackAddress();
 	}
 
 	/**

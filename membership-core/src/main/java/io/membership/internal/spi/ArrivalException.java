@@ -1,6 +1,6 @@
 package io.membership.internal.spi;
 
-/** Reports that a member was refused by its seeds, or could not fetch their state. */
+/** Reports that a member was refused, or could not get its seeds or their state. */
 public final class ArrivalException extends IllegalStateException {
 
 	private static final long serialVersionUID = 1L;

@@ -12,15 +12,22 @@ public interface ArrivalSteps {
 
 	/**
 	 * Completes when an application that holds no state can start: the seeds have been
-	 * tried once, and the delegates have handled the states that have arrived. If a seed
-	 * has refused this member or a delegate merges state, it includes
-	 * {@link #whenDecided()}.
+	 * tried once, and the delegates have handled the states that have arrived. If a
+	 * delegate merges state, it includes {@link #whenDecided()}. Otherwise, no peer can
+	 * make it fail.
 	 */
 	CompletableFuture<?> whenAttempted();
 
 	/**
+	 * Completes when the seeds have been tried once. If they have refused this member by
+	 * then, it waits for the decision, and fails with an {@link ArrivalException} if that
+	 * is {@link ArrivalState#REFUSED}.
+	 */
+	CompletableFuture<?> whenNotRefused();
+
+	/**
 	 * Completes when this member is established, or fails with an
-	 * {@link ArrivalException} if it is refused or cannot fetch the state.
+	 * {@link ArrivalException} if it is refused, or cannot get its seeds or the state.
 	 */
 	CompletableFuture<ArrivalState> whenDecided();
 

@@ -46,7 +46,7 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 		return Exposure.isConfined(config());
 	}
 
-	/** Returns whether the settings show that the whole cluster is on this machine. */
+	/** Returns whether this member is bound to the loopback interface. */
 	default boolean isOnOneMachine() {
 		return Exposure.isOnOneMachine(config());
 	}

@@ -5,8 +5,10 @@ import java.time.Duration;
 
 import io.membership.Addresses;
 import io.membership.gossip.Membership;
+import io.membership.gossip.UserDelegate;
 import io.membership.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.membership.spring.internal.lifecycle.MembershipJoinException;
+import io.membership.testing.Eventually;
 import io.membership.testing.Ports;
 import io.membership.testing.TestApplications;
 import io.membership.testing.TestCertificates;
@@ -37,7 +39,8 @@ class RefusedStartupTests {
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
-		.withProperties("membership.profile=local", "membership.gossip.interval=20ms");
+		.withProperties("membership.profile=local", "membership.gossip.interval=20ms",
+				"membership.protocol=memberlist");
 
 	@Tag("ci")
 	@ParameterizedTest
@@ -67,6 +70,27 @@ class RefusedStartupTests {
 	}
 
 	@Test
+	void anApplicationWithOnlyTheStarterStartsAndReportsTheRefusal(CapturedOutput output) {
+		String seed = address(this.applications.start("old", "membership.cluster-name=shop"));
+		Membership member = withShortGrace()
+			.start("new", "membership.cluster-name=shpo", "membership.wait-for-join=500ms")
+			.getBean(Membership.class);
+		Eventually.eventually(() -> assertThat(output.getAll().lines()).anySatisfy(
+				(line) -> assertThat(line).contains("has not joined its cluster", seed, "membership.cluster-name")));
+		assertThat(Eventually.result(member.memberlist().diagnose(), "the diagnosis").findings().toString())
+			.contains(seed, "membership.cluster-name");
+	}
+
+	@Test
+	void failFastFailsItWithTheReason(CapturedOutput output) {
+		String seed = address(this.applications.start("old", "membership.cluster-name=shop"));
+		assertThatThrownBy(() -> this.applications.start("new", "membership.cluster-name=shpo",
+				"membership.wait-for-join=100ms", "membership.fail-fast=true"))
+			.hasRootCauseInstanceOf(MembershipJoinException.class);
+		assertThat(output.getAll().split("APPLICATION FAILED TO START")[1]).contains(seed, "membership.cluster-name");
+	}
+
+	@Test
 	void aForeignSeedAmongGoodOnesIsHarmless() {
 		String foreign = address(this.applications.startAlone("foreign", "membership.cluster-name=billing"));
 		String good = address(this.applications.startAlone("old", "membership.cluster-name=shop"));
@@ -77,10 +101,8 @@ class RefusedStartupTests {
 
 	private void assertRefused(CapturedOutput output, String property, String... settings) {
 		String port = "membership.bind-port=" + Ports.reserve();
-		MemberlistConfigCustomizer shortGrace = (config) -> config
-			.withSeeds((seeds) -> seeds.withGrace(Duration.ofSeconds(1)));
-		TestApplications changed = this.applications.withProperties(settings)
-			.withInitializer((context) -> context.registerBean(MemberlistConfigCustomizer.class, () -> shortGrace));
+		TestApplications changed = withShortGrace().withProperties(settings)
+			.withInitializer((context) -> context.registerBean(ReplicatedState.class, ReplicatedState::new));
 		assertThatThrownBy(() -> changed.start("new", port)).hasRootCauseInstanceOf(MembershipJoinException.class);
 		ConfigurableApplicationContext old = this.applications.get("old");
 		assertThat(output.getAll().split("APPLICATION FAILED TO START")[1]).contains(address(old), property);
@@ -88,6 +110,13 @@ class RefusedStartupTests {
 		assertThat(old.getBean(ApplicationAvailability.class).getReadinessState())
 			.isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
 		assertThat(this.applications.startAlone("next", port).isRunning()).as("the port is free").isTrue();
+	}
+
+	private TestApplications withShortGrace() {
+		MemberlistConfigCustomizer shortGrace = (config) -> config
+			.withSeeds((seeds) -> seeds.withGrace(Duration.ofMillis(200)));
+		return this.applications
+			.withInitializer((context) -> context.registerBean(MemberlistConfigCustomizer.class, () -> shortGrace));
 	}
 
 	private static String[] tls(Path folder) {
@@ -100,6 +129,15 @@ class RefusedStartupTests {
 
 	private static String address(ConfigurableApplicationContext context) {
 		return Addresses.format(context.getBean(Membership.class).memberlist().localMember().address());
+	}
+
+	/** Makes an application depend on its cluster. */
+	static class ReplicatedState implements UserDelegate {
+
+		@Override
+		public void mergeRemoteState(byte[] state, boolean join) {
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -12,6 +12,12 @@ import io.membership.gossip.Diagnosis;
  */
 public record Advice(String problem, String action) {
 
+	/** Describes a failed seed provider, from texts that are safe to display. */
+	public static Advice ofFailedProvider(String name, String error) {
+		return new Advice("The seed provider '" + name + "' has failed: " + error + ".",
+				"Check it, or set membership.join.");
+	}
+
 	public Diagnosis.Finding toFinding(Instant time) {
 		return new Diagnosis.Finding(this.problem, this.action, time);
 	}

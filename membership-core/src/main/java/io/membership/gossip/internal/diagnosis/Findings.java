@@ -109,9 +109,8 @@ public final class Findings {
 	void checkSeedProviders(List<Diagnosis.Provider> providers) {
 		for (Diagnosis.Provider provider : providers) {
 			if (provider.last().error() != null) {
-				add(Rank.SYMPTOM, new Advice(
-						"The seed provider '" + provider.name() + "' has failed: " + provider.last().error() + ".",
-						"Check it, or set membership.join."), provider.last().at());
+				add(Rank.SYMPTOM, Advice.ofFailedProvider(provider.name(), provider.last().error()),
+						provider.last().at());
 			}
 			else if (provider.seeds() == 0 && this.alone) {
 				add(Rank.SYMPTOM, new Advice("The seed provider '" + provider.name() + "' returned no addresses.",

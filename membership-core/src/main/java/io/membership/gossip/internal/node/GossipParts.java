@@ -57,6 +57,7 @@ import io.membership.gossip.internal.state.Suspicions;
 import io.membership.gossip.internal.state.Transitions;
 import io.membership.gossip.internal.sync.Arrival;
 import io.membership.gossip.internal.sync.ArrivalListener;
+import io.membership.gossip.internal.sync.ClusterSearch;
 import io.membership.gossip.internal.sync.JoinEvidence;
 import io.membership.gossip.internal.sync.Joiner;
 import io.membership.gossip.internal.sync.LeaveAnnouncement;
@@ -152,8 +153,6 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	final LeaveAnnouncement leaveAnnouncement;
 
 	final PushPull pushPull;
-
-	final Joiner joiner;
 
 	final Reconnector reconnector;
 
@@ -255,21 +254,23 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				this.capabilityRepair);
 
 		// Build push/pull and the parts that join, leave and diagnose.
-		LocalState localState = new LocalState(this.context, this.table, this.nameClaims, this.delegateDispatcher, this);
+		LocalState localState = new LocalState(this.context, this.table, this.nameClaims, this.delegateDispatcher,
+				this);
 		this.pushPull = new PushPull(this.context, this.table, this.streams, localState,
 				new StateMerger(this.context, this.table, this.aliveGate, aliveValidator,
 						this.queues.membershipUpdates(), this.delegateDispatcher, this));
-		JoinEvidence evidence = new JoinEvidence(config);
-		this.joiner = new Joiner(this.context, localAddress, this.table, resolver, this.pushPull, this.lostMembers,
-				joins, this.self, this.delegateDispatcher, evidence, this.pinger, this.streams);
+		JoinEvidence evidence = new JoinEvidence(this.context, this.table, this.delegateDispatcher.mergesState());
+		Joiner joiner = new Joiner(this.context, this.table, this.pushPull, this.lostMembers, joins, this.self,
+				this.delegateDispatcher, evidence, this.pinger, this.streams);
 		this.leaveAnnouncement = new LeaveAnnouncement(this.context, joins, this.self, this.table);
-		SeedSource seeds = new SeedSource(this.context, resolver);
-		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, this.joiner, this.lostMembers,
+		SeedSource seeds = new SeedSource(this.context, localAddress, resolver, evidence);
+		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, joiner, this.lostMembers,
 				this.pushPull, layer);
-		this.arrival = new Arrival(this.context, this.table, this.reconnector, this.joiner, evidence);
-		this.diagnoser = new Diagnoser(this.context, localAddress, this.table, this.self, reachability, seeds,
-				this.joiner, this.arrival,
-				new SeedCheck.Dependencies(resolver, this.pinger, this.streams, this.pushPull), transport::isDetached);
+		this.arrival = new Arrival(this.context, this.table,
+				new ClusterSearch(this.context, this.table, this.reconnector, joiner, evidence), joiner, evidence);
+		this.diagnoser = new Diagnoser(this.context, localAddress, this.table, this.self, reachability, seeds, joiner,
+				this.arrival, new SeedCheck.Dependencies(resolver, this.pinger, this.streams, this.pushPull),
+				transport::isDetached);
 
 		// Build the parts that probe, gossip and receive.
 		IndirectPinger indirectPinger = new IndirectPinger(this.context, this.table, this.pinger, this.sender,
@@ -372,8 +373,8 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	}
 
 	@Override
-	public void onStateArrived(Message.PushPull remote, CompletableFuture<Boolean> handled) {
-		this.arrival.onStateArrived(remote, handled);
+	public void onStateArrived(Message.PushPull remote, boolean requested, CompletableFuture<Boolean> handled) {
+		this.arrival.onStateArrived(remote, requested, handled);
 	}
 
 	@Override

@@ -9,7 +9,11 @@ public interface ArrivalListener {
 
 	boolean isEstablished();
 
-	/** See {@link Arrival#onStateArrived}. */
-	void onStateArrived(Message.PushPull remote, CompletableFuture<Boolean> handled);
+	/**
+	 * Called for each state that is about to be merged, whoever has started the exchange.
+	 * @param requested whether it is the reply to a join of this member
+	 * @param handled completes when the delegates are done, with whether they succeeded
+	 */
+	void onStateArrived(Message.PushPull remote, boolean requested, CompletableFuture<Boolean> handled);
 
 }

@@ -2,64 +2,88 @@ package io.membership.gossip.internal.sync;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.membership.Addresses;
-import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.advice.RefusalAdvice;
+import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.send.Streams;
+import io.membership.gossip.internal.sync.Verdict.Fact;
+import io.membership.gossip.internal.table.MemberTable;
+import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.spi.LruMap;
+import io.membership.internal.wire.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records what the joins have shown about each address, until the {@link Arrival} has
- * established this member. Confined to the event loop.
+ * Records what lookups, joins and pings have shown until this member is established, and
+ * reduces that to the facts of a {@link Verdict}. Decides nothing, and calls nobody.
+ * Confined to the event loop.
  */
 public final class JoinEvidence {
 
-	private enum Kind {
+	static final int MAX_ADDRESSES = 1024;
 
-		/** It has not accepted a connection so far. */
-		SILENT,
+	/** A member counts as running until it has missed this many pings in a row. */
+	private static final int MAX_MISSED_PINGS = 10;
 
-		/** It has accepted a connection, but its state is missing or was not merged. */
-		OWES_STATE,
+	/** Not one, because a firewall may reject TCP while the network loses a packet. */
+	private static final int MAX_MISSED_PINGS_AT_CLOSED_PORT = 3;
 
-		/** Its cluster name, key, TLS setting or protocol differs. */
-		REFUSES,
+	private final Map<InetSocketAddress, Observation> observations = new LruMap<>(MAX_ADDRESSES);
 
-		/** It has sent its state, or the application has vetoed it. */
-		ANSWERED
+	private final List<SourceEvidence> sources = new ArrayList<>();
 
-	}
+	/** The facts that stay true. */
+	private final Set<Fact> settled = EnumSet.noneOf(Fact.class);
 
-	private record Observation(Kind kind, @Nullable Advice advice) {
-	}
+	private final NodeContext context;
 
-	private final Map<InetSocketAddress, Observation> observations = new LruMap<>(2 * Joiner.MAX_CONCURRENCY);
+	private final MemberTable table;
 
-	private final MemberlistConfig config;
+	private int openMerges;
 
 	private boolean closed;
 
-	public JoinEvidence(MemberlistConfig config) {
-		this.config = config;
+	public JoinEvidence(NodeContext context, MemberTable table, boolean mergesState) {
+		this.context = context;
+		this.table = table;
+		if (mergesState) {
+			this.settled.add(Fact.MERGES_STATE);
+		}
 	}
 
-	void onAttempt(InetSocketAddress address) {
-		if (!wasTried(address)) {
-			record(address, Kind.SILENT, null);
+	SourceEvidence newSource() {
+		SourceEvidence source = new SourceEvidence(this.context);
+		this.sources.add(source);
+		return source;
+	}
+
+	/**
+	 * Records that a join begins.
+	 * @param name the name that the node must have; empty for a seed
+	 */
+	void onAttempt(InetSocketAddress address, String name) {
+		if (!this.closed) {
+			this.observations.computeIfAbsent(address, Observation::new).name = name;
 		}
 	}
 
 	void onConnected(InetSocketAddress address) {
-		if (is(address, Kind.SILENT)) {
-			record(address, Kind.OWES_STATE, null);
-		}
+		update(address, (seen) -> seen.kind = seen.kind.isOpen() ? Kind.SILENT : seen.kind);
 	}
 
 	void onAnswered(InetSocketAddress address) {
@@ -67,7 +91,7 @@ public final class JoinEvidence {
 	}
 
 	void onMergeFailed(InetSocketAddress address) {
-		record(address, Kind.OWES_STATE,
+		record(address, Kind.NO_STATE,
 				new Advice("The state of " + Addresses.format(address) + " has arrived, but was not merged.",
 						"See the earlier errors of UserDelegate.mergeRemoteState, or raise membership.limits.memory."));
 	}
@@ -75,34 +99,62 @@ public final class JoinEvidence {
 	/**
 	 * Records a failed join. Silence does not erase earlier evidence, but a closed port
 	 * does.
-	 * @param seed whether the address is a seed. One that is only remembered may belong
-	 * to another cluster for good, so it cannot refuse this member
-	 * @param connected whether it had accepted the connection
+	 * @param connected whether the address had accepted the connection
 	 */
-	void onFailed(InetSocketAddress address, boolean seed, boolean connected, IOException cause) {
+	void onFailed(InetSocketAddress address, boolean connected, IOException cause) {
 		String peer = Addresses.format(address);
-		Advice advice = RefusalAdvice.of(cause, peer, this.config);
-		if (RefusalAdvice.isMismatch(cause)) {
-			record(address, seed ? Kind.REFUSES : Kind.ANSWERED, advice);
+		Advice advice = RefusalAdvice.of(cause, peer, this.context.config());
+		if (cause instanceof FrameRefusedException refusal && RefusalAdvice.isMismatch(cause)) {
+			record(address, this.context.isOwnApplication(refusal.application()) ? Kind.OWN_APPLICATION_REFUSES
+					: Kind.OTHER_APPLICATION_REFUSES, advice);
 		}
 		else if (cause instanceof StateMerger.VetoException) {
 			onAnswered(address);
 		}
 		else if (Streams.isConnectionRefused(cause)) {
-			record(address, Kind.SILENT, null);
+			record(address, Kind.CLOSED_PORT, null);
 		}
-		else if (connected && !is(address, Kind.REFUSES)) {
-			record(address, Kind.OWES_STATE,
+		else if (connected && !is(address, Kind::isRefusal)) {
+			record(address, (cause instanceof SocketTimeoutException) ? Kind.SILENT : Kind.NO_STATE,
 					(advice != null) ? advice : new Advice(
 							peer + " has not sent its state: " + cause.getMessage() + ".",
 							"See its log. If the state is too large for it, raise membership.limits.memory there."));
 		}
 	}
 
-	/** Forgets the refusals of addresses that are no longer among the seeds. */
-	void retainSeeds(Set<InetSocketAddress> seeds) {
-		this.observations.entrySet()
-			.removeIf((entry) -> entry.getValue().kind() == Kind.REFUSES && !seeds.contains(entry.getKey()));
+	void onPingAnswered(InetSocketAddress address) {
+		update(address, (seen) -> {
+			seen.pinged = true;
+			seen.missedPings = 0;
+		});
+	}
+
+	void onPingMissed(InetSocketAddress address) {
+		update(address, (seen) -> {
+			seen.pinged = true;
+			seen.missedPings = Math.min(seen.missedPings + 1, MAX_MISSED_PINGS);
+		});
+	}
+
+	/**
+	 * Records that the state of an established member is about to be merged. A state that
+	 * was not asked for counts only while it could bring something that is missing, or
+	 * steady joins of others would prolong the start.
+	 * @return takes whether the delegates have succeeded, when they are done
+	 */
+	Consumer<Boolean> onMerge(Message.PushPull remote, boolean requested) {
+		boolean mergesState = this.settled.contains(Fact.MERGES_STATE);
+		boolean hasState = mergesState && remote.userState().length > 0;
+		boolean ownApplication = this.context.isOwnApplication(remote.application());
+		boolean awaited = !this.settled.contains(Fact.ADMITTED) || (mergesState && requested)
+				|| (hasState && !this.settled.contains(Fact.STATE_MERGED));
+		this.openMerges += awaited ? 1 : 0;
+		return (succeeded) -> {
+			this.openMerges -= awaited ? 1 : 0;
+			add(this.settled, Fact.ADMITTED, succeeded);
+			add(this.settled, Fact.ADMITTED_BY_OWN_APPLICATION, succeeded && ownApplication);
+			add(this.settled, Fact.STATE_MERGED, succeeded && hasState);
+		};
 	}
 
 	void close() {
@@ -110,65 +162,225 @@ public final class JoinEvidence {
 		this.observations.clear();
 	}
 
+	Set<Fact> facts() {
+		Set<Fact> facts = EnumSet.copyOf(this.settled);
+		add(facts, Fact.MERGING,
+				this.openMerges > 0 && (facts.contains(Fact.MERGES_STATE) || !facts.contains(Fact.ADMITTED)));
+		this.sources.forEach((source) -> source.addFactsTo(facts));
+		Set<InetSocketAddress> present = this.table.presentAddresses();
+		for (Observation seen : this.observations.values()) {
+			if (isSeed(seen.address)) {
+				add(facts, Fact.OWN_APPLICATION_REFUSES, seen.kind == Kind.OWN_APPLICATION_REFUSES);
+				add(facts, Fact.OTHER_APPLICATION_REFUSES, seen.kind == Kind.OTHER_APPLICATION_REFUSES);
+				add(facts, Fact.SEED_ACCEPTS, seen.kind == Kind.ANSWERED);
+			}
+			add(facts, Fact.STATE_OUTSTANDING,
+					(seen.kind.isOpen() && present.contains(seen.address)) || seen.kind == Kind.SILENT
+							|| (seen.kind == Kind.NO_STATE && (!seen.pinged || seen.answersPings())));
+		}
+		for (Observation seen : awaited(present)) {
+			add(facts, Fact.MEMBER_WITHOUT_STATE, seen.isRunning(present));
+			add(facts, Fact.SILENT_CONNECTION, seen.kind == Kind.SILENT);
+			add(facts, Fact.UNCHECKED_ADDRESS, !seen.pinged);
+		}
+		return facts;
+	}
+
+	/**
+	 * Returns the addresses that may be members whose answer is missing, with the names
+	 * that their nodes must have.
+	 */
+	Map<InetSocketAddress, String> awaitedAddresses() {
+		Map<InetSocketAddress, String> names = new LinkedHashMap<>();
+		awaited(this.table.presentAddresses()).forEach((seen) -> names.put(seen.address, seen.name));
+		return names;
+	}
+
+	/**
+	 * Of the present peers that cannot be reached, only seeds and the oldest count,
+	 * because one broken link must not stop the start of a large cluster. The oldest is
+	 * the most likely to be established, and may have only just become known.
+	 */
+	private List<Observation> awaited(Set<InetSocketAddress> present) {
+		NodeRecord oldest = peers().min(byAge()).orElse(null);
+		boolean admitted = this.settled.contains(Fact.ADMITTED);
+		List<Observation> awaited = new ArrayList<>();
+		for (Observation seen : this.observations.values()) {
+			boolean mayBeMember = (oldest != null && oldest.isAt(seen.address))
+					|| (!admitted && (isSeed(seen.address) || !present.contains(seen.address)));
+			if (seen.kind.hasConnected() || (seen.kind.isOpen() && mayBeMember && !seen.isClosedLoopbackPort())) {
+				awaited.add(seen);
+			}
+		}
+		if (oldest != null && !wasTried(oldest.address())) {
+			Observation untried = new Observation(oldest.address());
+			untried.name = oldest.name;
+			awaited.add(untried);
+		}
+		return awaited;
+	}
+
+	Stream<NodeRecord> peersByAge() {
+		return peers().sorted(byAge());
+	}
+
+	private Stream<NodeRecord> peers() {
+		return this.table.all().stream().filter((node) -> node.status().isPresent() && !this.context.isSelf(node.name));
+	}
+
+	private static Comparator<NodeRecord> byAge() {
+		return Comparator.comparingLong((node) -> node.state().run());
+	}
+
 	boolean wasTried(InetSocketAddress address) {
 		return this.observations.containsKey(address);
 	}
 
-	boolean hasAnswered(InetSocketAddress address) {
-		return is(address, Kind.ANSWERED);
+	/** Returns whether an address has accepted a connection, but its state is missing. */
+	boolean hasConnected(InetSocketAddress address) {
+		return is(address, Kind::hasConnected);
 	}
 
-	boolean owesState(InetSocketAddress address) {
-		return is(address, Kind.OWES_STATE);
+	/** Returns whether anything has shown that a process is at an awaited address. */
+	boolean showsLife(InetSocketAddress address) {
+		Observation seen = this.observations.get(address);
+		return seen != null && (seen.kind == Kind.SILENT || seen.answersPings());
 	}
 
-	Stream<InetSocketAddress> addressesOwingState() {
-		return addressesOf(Kind.OWES_STATE);
+	/**
+	 * Returns whether a source lists an address as current. One that is only remembered,
+	 * or has expired, may belong to another cluster for good.
+	 */
+	boolean isSeed(InetSocketAddress address) {
+		return this.sources.stream().anyMatch((source) -> source.lists(address));
 	}
 
-	/** Returns whether an address that seems to be a member has yet to send its state. */
-	boolean expectsState(Set<InetSocketAddress> presentMembers) {
-		return addressesOwingState().findAny().isPresent()
-				|| addressesOf(Kind.SILENT).anyMatch(presentMembers::contains);
+	/** Returns why an address turns this member away, the most significant first. */
+	Optional<Advice> refusal() {
+		return adviceOf((seen) -> seen.kind == Kind.OWN_APPLICATION_REFUSES && isSeed(seen.address))
+			.or(() -> adviceOf((seen) -> seen.kind.isRefusal() && isSeed(seen.address)))
+			.or(() -> adviceOf((seen) -> seen.kind.isRefusal()))
+			.or(() -> adviceOf((seen) -> seen.kind.hasConnected()));
 	}
 
-	/** Returns why a seed refuses this member, or {@code null} if none does. */
-	@Nullable Advice refusal() {
-		return adviceOf(Kind.REFUSES);
+	/** Returns why a running member's state is missing. */
+	Advice missingState() {
+		Set<InetSocketAddress> present = this.table.presentAddresses();
+		return awaited(present).stream()
+			.filter((seen) -> seen.isRunning(present))
+			.findFirst()
+			.map((seen) -> (seen.advice != null) ? seen.advice
+					: seen.kind.hasConnected()
+							? new Advice(Addresses.format(seen.address) + " has not sent it.", "See its log.")
+							: new Advice(Addresses.format(seen.address) + " answers by UDP, but not by TCP.",
+									"Allow TCP to membership.bind-port in both directions."))
+			.orElseThrow();
 	}
 
-	Advice explainMissingState() {
-		Advice cause = Objects.requireNonNullElse(adviceOf(Kind.OWES_STATE),
-				new Advice("No member has sent it.", "See the logs of the other members."));
-		return new Advice("The cluster is running, but its state has not arrived within a minute. " + cause.problem(),
-				cause.action());
+	Optional<Advice> sourceFailure() {
+		return this.sources.stream().flatMap((source) -> Stream.ofNullable(source.failure())).findFirst();
 	}
 
-	private @Nullable Advice adviceOf(Kind kind) {
+	private Optional<Advice> adviceOf(Predicate<Observation> condition) {
 		return this.observations.values()
 			.stream()
-			.filter((observation) -> observation.kind() == kind)
-			.flatMap((observation) -> Stream.ofNullable(observation.advice()))
-			.findFirst()
-			.orElse(null);
+			.filter(condition)
+			.flatMap((seen) -> Stream.ofNullable(seen.advice))
+			.findFirst();
 	}
 
-	private Stream<InetSocketAddress> addressesOf(Kind kind) {
-		return this.observations.entrySet()
-			.stream()
-			.filter((entry) -> entry.getValue().kind() == kind)
-			.map(Map.Entry::getKey);
-	}
-
-	private boolean is(InetSocketAddress address, Kind kind) {
-		Observation observation = this.observations.get(address);
-		return observation != null && observation.kind() == kind;
+	private boolean is(InetSocketAddress address, Predicate<Kind> condition) {
+		Observation seen = this.observations.get(address);
+		return seen != null && condition.test(seen.kind);
 	}
 
 	private void record(InetSocketAddress address, Kind kind, @Nullable Advice advice) {
-		if (!this.closed) {
-			this.observations.put(address, new Observation(kind, advice));
+		update(address, (seen) -> {
+			seen.kind = kind;
+			seen.advice = advice;
+		});
+	}
+
+	private void update(InetSocketAddress address, Consumer<Observation> change) {
+		Optional.ofNullable(this.observations.get(address)).ifPresent(change);
+	}
+
+	private static void add(Set<Fact> facts, Fact fact, boolean holds) {
+		if (holds) {
+			facts.add(fact);
 		}
+	}
+
+	private enum Kind {
+
+		/** It has neither accepted nor refused a connection. */
+		UNREACHED,
+
+		/** Nothing listens there, or a firewall rejects the connection. */
+		CLOSED_PORT,
+
+		/** It has accepted a connection, and has neither answered nor closed it. */
+		SILENT,
+
+		/** It has ended a connection without a state, or its state was not merged. */
+		NO_STATE,
+
+		/** Its cluster name, key, TLS setting or protocol differs. */
+		OWN_APPLICATION_REFUSES,
+
+		OTHER_APPLICATION_REFUSES,
+
+		/** It has sent its state, or the application has vetoed it. */
+		ANSWERED;
+
+		boolean isRefusal() {
+			return this == OWN_APPLICATION_REFUSES || this == OTHER_APPLICATION_REFUSES;
+		}
+
+		/** Returns whether it is still unknown who is there. */
+		boolean isOpen() {
+			return this != ANSWERED && !isRefusal();
+		}
+
+		boolean hasConnected() {
+			return this == SILENT || this == NO_STATE;
+		}
+
+	}
+
+	/** What is known about one address. */
+	private static final class Observation {
+
+		private final InetSocketAddress address;
+
+		private String name = "";
+
+		private Kind kind = Kind.UNREACHED;
+
+		private @Nullable Advice advice;
+
+		private boolean pinged;
+
+		private int missedPings = MAX_MISSED_PINGS;
+
+		Observation(InetSocketAddress address) {
+			this.address = address;
+		}
+
+		boolean answersPings() {
+			return this.missedPings < ((this.kind == Kind.CLOSED_PORT) ? MAX_MISSED_PINGS_AT_CLOSED_PORT
+					: MAX_MISSED_PINGS);
+		}
+
+		/** The failure detector decides about a present member, not its lost pings. */
+		boolean isRunning(Set<InetSocketAddress> present) {
+			return answersPings() || (this.kind.hasConnected() && present.contains(this.address));
+		}
+
+		boolean isClosedLoopbackPort() {
+			return this.kind == Kind.CLOSED_PORT && this.address.getAddress().isLoopbackAddress();
+		}
+
 	}
 
 }

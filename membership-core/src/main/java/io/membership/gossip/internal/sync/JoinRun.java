@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * first member to answer may be as new as this one while a slow one has the state.
  * Confined to the event loop.
  */
-final class JoinRun {
+final class JoinRun implements Joiner.Listener {
 
 	private static final int INITIAL_CONCURRENCY = 8;
 
@@ -50,7 +50,7 @@ final class JoinRun {
 
 	private final Predicate<InetSocketAddress> addressFilter;
 
-	private final Consumer<Joiner.Attempt> onComplete;
+	private final Consumer<JoinAttempt> onComplete;
 
 	private final Set<String> seeds = new HashSet<>();
 
@@ -66,15 +66,11 @@ final class JoinRun {
 	/** The exchanges in the result, until the delegates have handled their states. */
 	private final Map<InetSocketAddress, CompletableFuture<Boolean>> merges = new LinkedHashMap<>();
 
-	private Consumer<Set<InetSocketAddress>> seedsListener = (addresses) -> {
-	};
+	private final CompletableFuture<@Nullable Void> targetsKnown = new CompletableFuture<>();
 
-	/** Whether a lookup or a seed provider has failed. */
-	private boolean seedsIncomplete;
+	private final CompletableFuture<JoinAttempt> reported = new CompletableFuture<>();
 
-	private int closedLoopbackPorts;
-
-	/** Open lookups, plus one until {@link #finishAddingTargets()}. */
+	/** One for the creator and each {@link #beginAddingTargets()}, until they finish. */
 	private int pendingAddressSources = 1;
 
 	private int concurrencyLimit;
@@ -85,8 +81,6 @@ final class JoinRun {
 
 	private boolean tickScheduled;
 
-	private boolean resultReported;
-
 	private int reachedCount;
 
 	private @Nullable InetSocketAddress firstReachedAddress;
@@ -96,7 +90,7 @@ final class JoinRun {
 	private boolean foundReusedAddress;
 
 	JoinRun(Joiner joiner, NodeContext context, int requiredSuccesses, Predicate<InetSocketAddress> addressFilter,
-			Consumer<Joiner.Attempt> onComplete) {
+			Consumer<JoinAttempt> onComplete) {
 		this.joiner = joiner;
 		this.context = context;
 		this.requiredSuccesses = requiredSuccesses;
@@ -105,13 +99,10 @@ final class JoinRun {
 		this.concurrencyLimit = Math.min(requiredSuccesses, INITIAL_CONCURRENCY);
 	}
 
-	/** Adds seeds in their configured form; each is joined as soon as it is resolved. */
-	JoinRun addSeeds(Collection<String> addresses) {
-		List<String> added = addresses.stream().filter(this.seeds::add).toList();
-		this.pendingAddressSources += added.size();
-		this.unansweredSeeds.addAll(added);
-		this.joiner.resolveSeeds(added, this::onSeedsResolved);
-		return this;
+	/** Announces seeds in their configured form, whose lookups will follow. */
+	void expectLookups(Collection<String> seeds) {
+		this.seeds.addAll(seeds);
+		this.unansweredSeeds.addAll(seeds);
 	}
 
 	/** Adds addresses that are joined only if the named member is still there. */
@@ -120,37 +111,35 @@ final class JoinRun {
 		return this;
 	}
 
-	/** Passes all addresses of the seeds to a listener, unless a lookup fails. */
-	JoinRun whenSeedsResolved(Consumer<Set<InetSocketAddress>> listener) {
-		this.seedsListener = listener;
+	/** Keeps the run open until one more call of {@link #finishAddingTargets()}. */
+	void beginAddingTargets() {
+		this.pendingAddressSources++;
+	}
+
+	/** Declares that the caller will add nothing more. */
+	JoinRun finishAddingTargets() {
+		this.pendingAddressSources--;
+		startExchangesOrFinish();
+		if (this.pendingAddressSources == 0) {
+			this.targetsKnown.complete(null);
+		}
 		return this;
 	}
 
-	/** Declares that a seed provider has failed or has not answered. */
-	void markSeedsIncomplete() {
-		this.seedsIncomplete = true;
+	CompletableFuture<?> whenTargetsKnown() {
+		return this.targetsKnown;
 	}
 
-	/** Declares that nothing more will be added. */
-	void finishAddingTargets() {
-		this.pendingAddressSources--;
-		onAddressesAdded();
+	CompletableFuture<JoinAttempt> whenReported() {
+		return this.reported;
 	}
 
-	private void onAddressesAdded() {
-		if (this.pendingAddressSources == 0 && !this.seedsIncomplete) {
-			this.seedsListener.accept(this.resolvedAddresses);
-		}
-		startExchangesOrFinish();
-	}
-
-	private void onSeedsResolved(List<SeedResolver.Lookup> lookups) {
+	/** Joins the addresses of resolved seeds. */
+	void addLookups(List<SeedResolver.Lookup> lookups) {
 		Set<InetSocketAddress> added = new LinkedHashSet<>();
 		for (SeedResolver.Lookup lookup : lookups) {
-			this.pendingAddressSources--;
 			this.unansweredSeeds.remove(lookup.seed());
 			if (lookup.error() != null) {
-				this.seedsIncomplete = true;
 				this.failures.put(JoinAddress.describe(lookup.seed()), lookup.error());
 			}
 			for (InetSocketAddress address : lookup.addresses()) {
@@ -161,7 +150,7 @@ final class JoinRun {
 		}
 		this.pendingTargets.removeIf((member) -> added.contains(member.getKey()));
 		added.forEach((address) -> this.pendingTargets.add(Map.entry(address, Joiner.ANY_NODE_NAME)));
-		onAddressesAdded();
+		startExchangesOrFinish();
 	}
 
 	private void startExchangesOrFinish() {
@@ -178,7 +167,7 @@ final class JoinRun {
 			reportResult();
 		}
 		else if (!this.tickScheduled
-				&& (!this.pendingTargets.isEmpty() || (this.reachedCount > 0 && !this.resultReported))) {
+				&& (!this.pendingTargets.isEmpty() || (this.reachedCount > 0 && !this.reported.isDone()))) {
 			this.tickScheduled = true;
 			this.context.pauseDetector().schedule(STAGGER_NANOS, this::onStaggerTick);
 		}
@@ -202,7 +191,8 @@ final class JoinRun {
 		startExchangesOrFinish();
 	}
 
-	void onExchangeSucceeded(InetSocketAddress address, PushPull.MergeResult merged) {
+	@Override
+	public void onExchangeSucceeded(InetSocketAddress address, PushPull.MergeResult merged) {
 		if (!merged.reachedOnlySelf()) {
 			this.reachedCount++;
 			// The next tick increments the counter. If it is already scheduled, start at
@@ -210,7 +200,7 @@ final class JoinRun {
 			this.ticksWithoutSuccess = this.tickScheduled ? -1 : 0;
 			this.firstReachedAddress = (this.firstReachedAddress != null) ? this.firstReachedAddress : address;
 			this.foundNewMembers |= merged.foundNewMembers();
-			if (this.resultReported) {
+			if (this.reported.isDone()) {
 				this.joiner.scheduleFollowUpPushPull();
 			}
 			else {
@@ -220,14 +210,11 @@ final class JoinRun {
 		onExchangeEnded(address);
 	}
 
-	void onExchangeFailed(InetSocketAddress address, String reason, boolean addressReused) {
+	@Override
+	public void onExchangeFailed(InetSocketAddress address, String reason, boolean addressReused) {
 		this.failures.put(Addresses.format(address), reason);
 		this.foundReusedAddress |= addressReused;
 		onExchangeEnded(address);
-	}
-
-	void onPortClosed(InetSocketAddress address) {
-		this.closedLoopbackPorts += address.getAddress().isLoopbackAddress() ? 1 : 0;
 	}
 
 	private void onExchangeEnded(InetSocketAddress address) {
@@ -237,10 +224,9 @@ final class JoinRun {
 	}
 
 	private void reportResult() {
-		if (this.resultReported) {
+		if (this.reported.isDone()) {
 			return;
 		}
-		this.resultReported = true;
 		if (this.reachedCount > 0) {
 			this.joiner.scheduleFollowUpPushPull();
 		}
@@ -254,9 +240,10 @@ final class JoinRun {
 		this.unansweredSeeds.forEach((seed) -> all.put(JoinAddress.describe(seed),
 				"no answer yet; the attempt continues in the background"));
 		JoinResult result = new JoinResult(this.reachedCount, all);
-		this.onComplete.accept(new Joiner.Attempt(result, Set.copyOf(this.resolvedAddresses), this.firstReachedAddress,
-				this.foundNewMembers, this.foundReusedAddress, whenMerged(result),
-				this.reachedCount == 0 && !this.seedsIncomplete && all.size() == this.closedLoopbackPorts));
+		JoinAttempt attempt = new JoinAttempt(result, Set.copyOf(this.resolvedAddresses), this.firstReachedAddress,
+				this.foundNewMembers, this.foundReusedAddress, whenMerged(result));
+		this.reported.complete(attempt);
+		this.onComplete.accept(attempt);
 	}
 
 	private CompletableFuture<JoinResult> whenMerged(JoinResult result) {

@@ -3,6 +3,7 @@ package io.membership.gossip.internal.sync;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.random.RandomGenerator;
 import io.membership.Addresses;
 import io.membership.gossip.JoinResult;
 import io.membership.gossip.SeedsConfig;
+import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.table.LostMembers;
@@ -107,9 +109,6 @@ public final class Reconnector {
 
 	private boolean snapshotFailed;
 
-	private Consumer<Set<InetSocketAddress>> seedsListener = (addresses) -> {
-	};
-
 	private long retryDelayNanos;
 
 	private boolean joined;
@@ -145,15 +144,31 @@ public final class Reconnector {
 	}
 
 	/**
-	 * Makes the first attempt to join, and starts the rounds for lost members.
-	 * @param seedsListener receives the addresses of the seeds whenever all are known
-	 * @param done receives {@link Joiner.Attempt#onlyClosedLoopbackPorts()} when the
-	 * seeds and the members of a snapshot have been tried, and the delegates are done
+	 * Joins through addresses that the application has named, once.
+	 * @param addresses see {@link JoinAddress}
+	 * @param awaitDelegates whether the result waits until the delegates have handled it
+	 * @param done receives the result on the event loop
 	 */
-	void start(Consumer<Set<InetSocketAddress>> seedsListener, Consumer<Boolean> done) {
-		this.seedsListener = seedsListener;
+	public void join(Collection<String> addresses, boolean awaitDelegates, Consumer<JoinResult> done) {
+		this.seeds.addTo(newRun(Integer.MAX_VALUE, (address) -> true, (attempt) -> {
+			Runnable report = () -> done.accept(attempt.handled().getNow(attempt.result()));
+			if (awaitDelegates) {
+				this.joiner.awaitDelegates(attempt.handled(), report);
+			}
+			else {
+				report.run();
+			}
+		}), addresses);
+	}
+
+	/**
+	 * Makes the first attempt to join, and starts the rounds for lost members.
+	 * @return completes on any thread when the seeds and the members of a snapshot have
+	 * been tried, and the delegates are done
+	 */
+	CompletableFuture<?> start() {
 		this.lostMembers.setGoneListener(this::onMemberGone);
-		List<CompletableFuture<Joiner.Attempt>> attempts = new ArrayList<>();
+		List<CompletableFuture<JoinAttempt>> attempts = new ArrayList<>();
 		if (!this.snapshotMembers.isEmpty()) {
 			attempts.add(joinSnapshotMembers());
 		}
@@ -163,43 +178,36 @@ public final class Reconnector {
 		}
 		this.joined = this.seeds.isEmpty() && pickKnownMembers().isEmpty();
 		if (!this.joined) {
-			CompletableFuture<Joiner.Attempt> ended = new CompletableFuture<>();
-			attempts.add(ended);
-			joinSeeds((address) -> true, pickKnownMembers(), ended::complete);
+			attempts.add(joinSeeds((address) -> true, pickKnownMembers(), false, Reconnector::ignore).whenReported());
 		}
-		if (attempts.isEmpty()) {
-			done.accept(true);
-			return;
-		}
-		CompletableFuture
-			.allOf(attempts.stream()
-				.map((attempt) -> attempt.thenCompose(Joiner.Attempt::handled))
-				.toArray(CompletableFuture[]::new))
-			.thenRun(() -> this.context.runtime()
-				.execute(() -> done
-					.accept(attempts.stream().allMatch((each) -> each.join().onlyClosedLoopbackPorts()))));
+		return CompletableFuture.allOf(attempts.stream()
+			.map((attempt) -> attempt.thenCompose(JoinAttempt::handled))
+			.toArray(CompletableFuture[]::new));
 	}
 
-	/** Tries the wanted seeds once more, and the snapshot while this member is alone. */
-	void trySeeds(Predicate<InetSocketAddress> wanted) {
-		if (!this.seeds.isEmpty() && this.table.othersCount() == 0) {
-			joinSeeds(wanted, List.of(), Reconnector::ignore);
-		}
-		else if (!this.seeds.isEmpty()) {
-			this.seeds.addSeedsTo(newReconnectRun(wanted, Reconnector::ignore).whenSeedsResolved(this.seedsListener));
-		}
-		if (this.table.othersCount() == 0 && this.snapshotFailed) {
-			this.joiner.newJoinRun(1, wanted, Reconnector::ignore)
+	/**
+	 * Tries the wanted seeds once more, and the snapshot while this member is alone.
+	 * @param fresh whether to bypass the JVM's cache of host names
+	 */
+	JoinRun trySeeds(Predicate<InetSocketAddress> wanted, boolean fresh) {
+		boolean alone = this.table.othersCount() == 0;
+		if (alone && this.snapshotFailed) {
+			newRun(1, wanted, Reconnector::ignore)
 				.addMembers(this.snapshotMembers.stream().filter((member) -> wanted.test(member.getKey())).toList())
 				.finishAddingTargets();
 		}
+		return (alone && !this.seeds.isEmpty()) ? joinSeeds(wanted, List.of(), fresh, Reconnector::ignore)
+				: this.seeds.addSeedsTo(newReconnectRun(wanted, Reconnector::ignore), fresh);
 	}
 
-	/** Joins a member that is already present, which asks the merge delegate too. */
-	void tryMember(NodeRecord member) {
-		this.joiner.newJoinRun(1, (address) -> true, Reconnector::ignore)
-			.addMembers(List.of(Map.entry(member.address(), member.name)))
+	/** Joins nodes by address and name, which asks the merge delegate too. */
+	JoinRun tryMembers(Map<InetSocketAddress, String> members) {
+		return newRun(Integer.MAX_VALUE, (address) -> true, Reconnector::ignore).addMembers(members.entrySet())
 			.finishAddingTargets();
+	}
+
+	private JoinRun newRun(int enough, Predicate<InetSocketAddress> wanted, Consumer<JoinAttempt> done) {
+		return new JoinRun(this.joiner, this.context, enough, wanted, done);
 	}
 
 	/** Takes the seeds over from the {@link Arrival}, for as long as the member runs. */
@@ -209,20 +217,18 @@ public final class Reconnector {
 		scheduleNextSeedRound();
 	}
 
-	private static void ignore(Joiner.Attempt attempt) {
+	private static void ignore(JoinAttempt attempt) {
 	}
 
-	private void joinSeeds(Predicate<InetSocketAddress> wanted, List<NodeRecord> members,
-			Consumer<Joiner.Attempt> done) {
+	private JoinRun joinSeeds(Predicate<InetSocketAddress> wanted, List<NodeRecord> members, boolean fresh,
+			Consumer<JoinAttempt> done) {
 		if (this.firstJoinListener != null) {
 			this.firstJoinListener.onJoinAttemptStarted();
 		}
-		this.seeds.addSeedsTo(this.joiner.newJoinRun(SeedSource.MAX_JOINS_PER_ATTEMPT, wanted, (attempt) -> {
+		return this.seeds.addSeedsTo(newRun(SeedSource.MAX_JOINS_PER_ATTEMPT, wanted, (attempt) -> {
 			onInitialJoinAttemptEnded(attempt);
 			done.accept(attempt);
-		})
-			.whenSeedsResolved(this.seedsListener)
-			.addMembers(members.stream().map((node) -> Map.entry(node.address(), node.name)).toList()));
+		}).addMembers(members.stream().map((node) -> Map.entry(node.address(), node.name)).toList()), fresh);
 	}
 
 	/** Returns a few members known from the previous run. */
@@ -232,12 +238,11 @@ public final class Reconnector {
 	}
 
 	/** Tries the members of the snapshot in random order until one is reached. */
-	private CompletableFuture<Joiner.Attempt> joinSnapshotMembers() {
-		CompletableFuture<Joiner.Attempt> ended = new CompletableFuture<>();
+	private CompletableFuture<JoinAttempt> joinSnapshotMembers() {
 		for (int i = 1; i < this.snapshotMembers.size(); i++) {
 			Collections.swap(this.snapshotMembers, i, this.context.runtime().random().nextInt(i + 1));
 		}
-		this.joiner.newJoinRun(1, (address) -> true, (attempt) -> {
+		return newRun(1, (address) -> true, (attempt) -> {
 			this.snapshotFailed = attempt.firstReachedAddress() == null && !attempt.foundReusedAddress();
 			if (attempt.firstReachedAddress() != null) {
 				logger.info("Joined the cluster of the snapshot through {}",
@@ -246,12 +251,10 @@ public final class Reconnector {
 			else if (!this.openJoins.isClosed()) {
 				logger.warn("None of the members of the snapshot can be reached");
 			}
-			ended.complete(attempt);
-		}).addMembers(this.snapshotMembers).finishAddingTargets();
-		return ended;
+		}).addMembers(this.snapshotMembers).finishAddingTargets().whenReported();
 	}
 
-	private void onInitialJoinAttemptEnded(Joiner.Attempt attempt) {
+	private void onInitialJoinAttemptEnded(JoinAttempt attempt) {
 		JoinResult result = attempt.result();
 		this.seedAddresses = attempt.resolvedSeeds();
 		if (this.firstJoinListener != null) {
@@ -275,7 +278,7 @@ public final class Reconnector {
 		}
 	}
 
-	private void logJoinResult(Joiner.Attempt attempt) {
+	private void logJoinResult(JoinAttempt attempt) {
 		JoinResult result = attempt.result();
 		InetSocketAddress through = attempt.firstReachedAddress();
 		if (through != null) {
@@ -352,7 +355,7 @@ public final class Reconnector {
 			return;
 		}
 		if (!this.joined && this.table.clusterSize() <= 1) {
-			joinSeeds((address) -> true, pickKnownMembers(), (attempt) -> scheduleNextSeedRound());
+			joinSeeds((address) -> true, pickKnownMembers(), false, (attempt) -> scheduleNextSeedRound());
 			return;
 		}
 		this.joined = true;
@@ -360,7 +363,7 @@ public final class Reconnector {
 		this.seeds.addSeedsTo(newReconnectRun((address) -> !present.contains(address), (attempt) -> {
 			this.seedAddresses = attempt.resolvedSeeds();
 			scheduleNextSeedRound();
-		}).whenSeedsResolved(this.seedsListener));
+		}), false);
 	}
 
 	private void scheduleLostMemberRound() {
@@ -405,8 +408,8 @@ public final class Reconnector {
 		}
 	}
 
-	private JoinRun newReconnectRun(Predicate<InetSocketAddress> wanted, Consumer<Joiner.Attempt> done) {
-		return this.joiner.newJoinRun(SeedSource.MAX_JOINS_PER_ATTEMPT, wanted, (attempt) -> {
+	private JoinRun newReconnectRun(Predicate<InetSocketAddress> wanted, Consumer<JoinAttempt> done) {
+		return newRun(SeedSource.MAX_JOINS_PER_ATTEMPT, wanted, (attempt) -> {
 			if (attempt.result().reached() > 0 || !attempt.result().failures().isEmpty()) {
 				this.context.metrics().increment(Counter.REJOIN_ATTEMPTS);
 			}

@@ -2,6 +2,7 @@ package io.membership.gossip.internal.sync;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -11,9 +12,13 @@ import java.util.function.Supplier;
 import io.membership.gossip.Diagnosis;
 import io.membership.gossip.SeedProvider;
 import io.membership.gossip.internal.Exposure;
+import io.membership.gossip.internal.InconclusiveLookupException;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.gossip.internal.address.LocalAddress;
+import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.context.NodeContext;
+import io.membership.internal.spi.AnnouncingSeedProvider;
 import io.membership.internal.spi.CompositeSeedProvider;
 import io.membership.internal.spi.Futures;
 import io.membership.internal.spi.RateLimit;
@@ -47,17 +52,23 @@ public final class SeedSource {
 
 	private final NodeContext context;
 
+	private final LocalAddress localAddress;
+
 	private final SeedResolver resolver;
 
 	private final List<String> configuredSeeds;
 
+	private final @Nullable SourceEvidence configuredEvidence;
+
 	private final List<Provider> providers;
 
-	public SeedSource(NodeContext context, SeedResolver resolver) {
+	public SeedSource(NodeContext context, LocalAddress localAddress, SeedResolver resolver, JoinEvidence evidence) {
+		this.localAddress = localAddress;
 		this.resolver = resolver;
 		this.context = context;
 		this.configuredSeeds = context.config().seeds().addresses();
-		this.providers = resolver.providers().stream().map(Provider::new).toList();
+		this.configuredEvidence = this.configuredSeeds.isEmpty() ? null : evidence.newSource();
+		this.providers = resolver.providers().stream().map((each) -> new Provider(each, evidence.newSource())).toList();
 	}
 
 	/** Whether there are neither configured seeds nor a provider. */
@@ -73,7 +84,8 @@ public final class SeedSource {
 	/** Returns the configured seeds, and those that the providers found last. */
 	public List<String> knownSeeds() {
 		Set<String> all = new LinkedHashSet<>(this.configuredSeeds);
-		this.providers.forEach((provider) -> provider.lastSeeds.stream().limit(SeedResolver.MAX_DISCOVERED_SEEDS).forEach(all::add));
+		this.providers.forEach(
+				(provider) -> provider.lastSeeds.stream().limit(SeedResolver.MAX_DISCOVERED_SEEDS).forEach(all::add));
 		return List.copyOf(all);
 	}
 
@@ -83,16 +95,30 @@ public final class SeedSource {
 	}
 
 	/**
-	 * Adds all seeds to a run as its last targets, each as soon as it is known. The run's
-	 * seeds are incomplete unless every provider answers in time and without an error.
+	 * Adds all seeds to a run as its last targets, each as soon as it is known.
+	 * @param fresh whether to bypass the JVM's cache of host names
 	 */
-	void addSeedsTo(JoinRun run) {
-		run.addSeeds(this.configuredSeeds);
-		OpenRun open = new OpenRun(run, new ArrayList<>(this.providers));
-		this.providers.forEach((provider) -> provider.ask(open));
-		if (this.providers.isEmpty()) {
-			run.finishAddingTargets();
+	JoinRun addSeedsTo(JoinRun run, boolean fresh) {
+		if (this.configuredEvidence != null) {
+			addAll(this.configuredSeeds, newListing(run, this.configuredEvidence, fresh));
 		}
+		this.providers.forEach((provider) -> provider.ask(newListing(run, provider.evidence, fresh)));
+		return run.finishAddingTargets();
+	}
+
+	/** Adds other addresses to a run. They are no seeds, so they prove no refusal. */
+	void addTo(JoinRun run, Collection<String> addresses) {
+		addAll(addresses, newListing(run, new SourceEvidence(this.context), false));
+		run.finishAddingTargets();
+	}
+
+	private SeedListing newListing(JoinRun run, SourceEvidence evidence, boolean fresh) {
+		return new SeedListing(this.context.runtime(), this.localAddress, this.resolver, run, evidence, fresh);
+	}
+
+	private static void addAll(Collection<String> seeds, SeedListing listing) {
+		listing.add(seeds, (seed) -> false);
+		listing.finish(false);
 	}
 
 	private List<String> randomSubsetOf(List<String> discovered) {
@@ -108,22 +134,6 @@ public final class SeedSource {
 		return some.subList(0, count);
 	}
 
-	/** A run, and the providers that it still waits for. */
-	private record OpenRun(JoinRun run, List<Provider> awaited) {
-
-		void onAnswer(Provider provider, List<String> seeds, boolean complete) {
-			if (!complete) {
-				this.run.markSeedsIncomplete();
-			}
-			this.run.addSeeds(seeds);
-			this.awaited.remove(provider);
-			if (this.awaited.isEmpty()) {
-				this.run.finishAddingTargets();
-			}
-		}
-
-	}
-
 	/** One provider, its open call and the runs that wait for it. */
 	private final class Provider {
 
@@ -131,31 +141,38 @@ public final class SeedSource {
 
 		private final SeedProvider provider;
 
+		private final SourceEvidence evidence;
+
 		/** Empty during a call only if the call has timed out. */
-		private final List<OpenRun> waitingRuns = new ArrayList<>();
+		private final List<SeedListing> waitingRuns = new ArrayList<>();
 
 		private final RateLimit warningLimit = new RateLimit(WARN_INTERVAL);
 
 		private @Nullable CompletableFuture<?> openCall;
 
-		/** The answer to a call that had timed out, until the next run takes it. */
-		private List<String> lateSeeds = List.of();
+		/**
+		 * The answer to the previous call, if that had timed out. It stands in for the
+		 * next late one, so that a slow provider does not count as a failed one.
+		 */
+		private @Nullable List<String> lateSeeds;
 
 		private List<String> lastSeeds = List.of();
 
 		private Diagnosis.@Nullable Attempt lastAttempt;
 
-		Provider(SeedProvider provider) {
+		Provider(SeedProvider provider, SourceEvidence evidence) {
 			this.provider = provider;
+			this.evidence = evidence;
 		}
 
-		void ask(OpenRun run) {
+		void ask(SeedListing run) {
+			if (this.lateSeeds != null) {
+				run.add(randomSubsetOf(this.lateSeeds), this::isExpired);
+			}
 			if (this.openCall != null && this.waitingRuns.isEmpty()) {
-				run.onAnswer(this, List.of(), false);
+				run.finish(this.lateSeeds == null);
 				return;
 			}
-			run.run().addSeeds(randomSubsetOf(this.lateSeeds));
-			this.lateSeeds = List.of();
 			this.waitingRuns.add(run);
 			if (this.openCall == null) {
 				startCall();
@@ -169,7 +186,7 @@ public final class SeedSource {
 			call.whenComplete((seeds, failure) -> this.context.runtime().execute(() -> onCallEnded(seeds, failure)));
 			this.context.pauseDetector().schedule(PROVIDER_TIMEOUT.toNanos(), () -> {
 				if (this.openCall == call) {
-					onFailure("no answer within " + PROVIDER_TIMEOUT.toSeconds() + " s");
+					onFailure("no answer within " + PROVIDER_TIMEOUT.toSeconds() + " s", false);
 				}
 			});
 		}
@@ -187,20 +204,25 @@ public final class SeedSource {
 		private void onCallEnded(List<String> seeds, @Nullable Throwable failure) {
 			this.openCall = null;
 			if (failure != null) {
-				Throwable cause = SafeText.printable(Futures.unwrapCompletionException(failure));
+				Throwable thrown = Futures.unwrapCompletionException(failure);
+				Throwable cause = SafeText.printable(thrown);
 				logger.debug("A seed provider has failed: {}", SafeText.describe(cause));
-				onFailure(String.valueOf(cause));
+				this.lateSeeds = null;
+				onFailure(String.valueOf(cause), thrown instanceof InconclusiveLookupException);
 				return;
 			}
 			if (this.lastAttempt != null && this.lastAttempt.error() != null) {
 				this.warningLimit.reset();
 				logger.info("The seed provider '{}' has recovered", name());
 			}
-			this.lateSeeds = this.waitingRuns.isEmpty() ? seeds : List.of();
+			this.lateSeeds = this.waitingRuns.isEmpty() ? seeds : null;
 			answerWaitingRuns(seeds, null);
 		}
 
-		private void onFailure(String problem) {
+		private void onFailure(String problem, boolean inconclusive) {
+			if (this.lateSeeds == null) {
+				this.evidence.onFailed(Advice.ofFailedProvider(name(), SafeText.of(problem)), inconclusive);
+			}
 			if (!this.waitingRuns.isEmpty()) {
 				this.context.metrics().increment(Counter.SEED_PROVIDER_FAILURES);
 			}
@@ -212,10 +234,17 @@ public final class SeedSource {
 		private void answerWaitingRuns(List<String> seeds, @Nullable String error) {
 			this.lastSeeds = seeds;
 			this.lastAttempt = new Diagnosis.Attempt(this.context.runtime().wallClock(), error);
-			List<OpenRun> runs = List.copyOf(this.waitingRuns);
+			List<SeedListing> runs = List.copyOf(this.waitingRuns);
 			this.waitingRuns.clear();
 			List<String> subset = randomSubsetOf(seeds);
-			runs.forEach((run) -> run.onAnswer(this, subset, error == null));
+			for (SeedListing run : runs) {
+				run.add(subset, this::isExpired);
+				run.finish(error != null && this.lateSeeds == null);
+			}
+		}
+
+		private boolean isExpired(String seed) {
+			return this.provider instanceof AnnouncingSeedProvider announcing && announcing.isExpired(seed);
 		}
 
 		List<Diagnosis.Provider> results() {

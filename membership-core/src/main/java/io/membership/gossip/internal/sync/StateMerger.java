@@ -128,7 +128,7 @@ public final class StateMerger {
 	}
 
 	private void enqueue(Merge merge) {
-		this.arrival.onStateArrived(merge.remote, merge.handled);
+		this.arrival.onStateArrived(merge.remote, merge.join && merge.source.initiatedLocally(), merge.handled);
 		this.merges.add(merge);
 		if (this.merges.size() == 1) {
 			startMerge(merge);

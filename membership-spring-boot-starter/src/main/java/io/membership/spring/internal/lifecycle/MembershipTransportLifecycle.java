@@ -74,9 +74,9 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 	 * @throws MembershipStartException if the address or port cannot be bound
 	 * @throws ConfigException if a file that the member needs cannot be read, or a
 	 * library is missing
-	 * @throws MembershipJoinException if the seeds refuse the member, their state cannot
-	 * be fetched, too few members were reached in time and fail-fast is enabled, or the
-	 * wait was interrupted
+	 * @throws MembershipJoinException if a delegate cannot get the cluster's state, too
+	 * few members were reached in time and fail-fast is enabled, or the wait was
+	 * interrupted
 	 */
 	@Override
 	public void start() {
@@ -141,7 +141,8 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 			StartupWait.await(member.onArrival(ArrivalSteps::whenAttempted));
 			return;
 		}
-		CompletableFuture<?> enough = Futures.withTimeout(member.onArrival(this::whenEnoughMembers), this.joinTimeout);
+		CompletableFuture<?> enough = Futures
+			.withTimeout(member.onArrival((arrival) -> arrival.whenPresent(this.minMembers)), this.joinTimeout);
 		StartupWait.await(member.onArrival(ArrivalSteps::whenAttempted));
 		StartupWait.await(enough);
 		// The first attempt can outlast the timeout, and still find the members.
@@ -149,12 +150,6 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		if (enough.isCompletedExceptionally() && present < this.minMembers) {
 			reportShortfall(present, this.joinTimeout);
 		}
-	}
-
-	/** Fails as soon as the arrival does, even after the first attempt. */
-	private CompletableFuture<?> whenEnoughMembers(ArrivalSteps arrival) {
-		CompletableFuture<?> present = arrival.whenPresent(this.minMembers);
-		return CompletableFuture.anyOf(present, arrival.whenDecided().thenCompose((state) -> present));
 	}
 
 	private void reportShortfall(int present, Duration waited) {

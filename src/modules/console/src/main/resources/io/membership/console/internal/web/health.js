@@ -15,7 +15,7 @@ const ARRIVALS = {
   found: {text: 'found its cluster'},
   first: {text: 'started a new cluster'},
   refused: {text: 'was refused by a seed', level: 'critical', title: 'Not in the cluster'},
-  failed: {text: 'could not fetch the state of its cluster', level: 'critical', title: 'Not in the cluster'},
+  failed: {text: 'could not look up its seeds or fetch their state', level: 'critical', title: 'Not in the cluster'},
 };
 
 /** Describes whether a member has found its cluster, as a predicate. */

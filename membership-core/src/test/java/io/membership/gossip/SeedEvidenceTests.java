@@ -1,0 +1,291 @@
+package io.membership.gossip;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.membership.Addresses;
+import io.membership.internal.spi.AnnouncingSeedProvider;
+import io.membership.internal.spi.ArrivalSteps;
+import io.membership.internal.spi.InternalMemberlist;
+import io.membership.simulation.LinkConditions;
+import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests which refusals stop a start, and which missing answers keep a member from
+ * concluding that it is the first.
+ */
+class SeedEvidenceTests {
+
+	private static final String RIGHT = "right";
+
+	private static final String WRONG = "wrong";
+
+	private final SimulatedCluster cluster = Memberlists.cluster(11);
+
+	private int count;
+
+	@Test
+	void aRefusalFailsOnlyTheWaitsOfApplicationsThatNeedTheCluster() {
+		SimulatedMember member = start("orders", WRONG, established("orders", RIGHT).address());
+		CompletableFuture<?> plain = await(member, ArrivalSteps::whenAttempted);
+		CompletableFuture<?> bus = await(member, ArrivalSteps::whenNotRefused);
+		advance(1);
+		assertThat(plain).isCompleted();
+		assertThat(bus).isNotDone();
+		advance(10);
+		assertThat(bus).isCompletedExceptionally();
+		assertThat(failure(member)).contains("membership.cluster-name");
+	}
+
+	@Test
+	void dedicatedSeedsOfAnotherApplicationRefuseAWrongMember() {
+		SimulatedMember member = start("orders", WRONG, established("seed", RIGHT).address(), unusedAddress());
+		advance(11);
+		assertThat(state(member)).isEqualTo(ArrivalState.REFUSED);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, FIRST", "false, REFUSED" })
+	void anExpiredAddressCannotRefuse(boolean expired, ArrivalState expected) {
+		SimulatedMember member = startAt(unusedAddress(), "orders", RIGHT,
+				new Row(established("orders", WRONG).joinAddress(), expired));
+		advance(11);
+		assertThat(state(member)).isEqualTo(expected);
+	}
+
+	@Test
+	void anExpiredAddressCanAdmit() {
+		SimulatedMember member = startAt(unusedAddress(), "orders", RIGHT,
+				new Row(established("orders", RIGHT).joinAddress(), true));
+		advance(1);
+		assertThat(state(member)).isEqualTo(ArrivalState.FOUND);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "billing, REFUSED", "orders, FOUND" })
+	void afterARefusalByItsOwnApplicationOnlyAClusterThatRunsItCounts(String youngest, ArrivalState expected) {
+		SimulatedMember refusing = established("orders", RIGHT);
+		SimulatedMember admitting = established("billing", WRONG);
+		for (int i = 0; i < 20; i++) {
+			start("billing", WRONG, admitting.address());
+		}
+		advance(1);
+		start(youngest, WRONG, admitting.address());
+		advance(5);
+		SimulatedMember member = start("orders", WRONG, admitting.address(), refusing.address());
+		advance(13);
+		assertThat(state(member)).isEqualTo(expected);
+	}
+
+	@Test
+	void aFailingSourceMeansWaitingUntilItAnswers() {
+		SimulatedMember old = established("orders", RIGHT);
+		AtomicBoolean down = new AtomicBoolean(true);
+		SimulatedMember member = startAt(unusedAddress(), "orders", RIGHT, failingWhile(down, old.address()));
+		CompletableFuture<?> bus = await(member, ArrivalSteps::whenNotRefused);
+		advance(1);
+		assertThat(bus).isCompleted();
+		advance(40);
+		assertThat(state(member)).isEqualTo(ArrivalState.SEARCHING);
+		down.set(false);
+		advance(2);
+		assertThat(state(member)).isEqualTo(ArrivalState.FOUND);
+	}
+
+	@Test
+	void aSourceThatFailsForAMinuteFailsTheStartWithItsCause() {
+		AtomicBoolean down = new AtomicBoolean(true);
+		SimulatedMember member = startAt(unusedAddress(), "orders", RIGHT, failingWhile(down));
+		advance(61);
+		assertThat(state(member)).isEqualTo(ArrivalState.FAILED);
+		assertThat(failure(member)).contains("the database is down");
+		down.set(false);
+		advance(15);
+		assertThat(state(member)).isEqualTo(ArrivalState.FIRST);
+	}
+
+	@Test
+	void anotherSourceThatAnswersLetsAMemberStartAfterTheMinute() {
+		SimulatedMember member = this.cluster.startMemberlist("new", unusedAddress(),
+				(config) -> config.withSeeds((seeds) -> seeds.withProvider(failingWhile(new AtomicBoolean(true)))
+					.withAddresses(List.of(Addresses.format(unusedAddress())))),
+				Delegates.none());
+		advance(59);
+		assertThat(state(member)).isEqualTo(ArrivalState.SEARCHING);
+		advance(2);
+		assertThat(state(member)).isEqualTo(ArrivalState.FIRST);
+	}
+
+	@Test
+	void theFirstAnswerAfterAnOutageDoesNotDecide() {
+		SimulatedMember old = established("orders", RIGHT);
+		List<String> rows = new ArrayList<>();
+		AtomicBoolean down = new AtomicBoolean(true);
+		SimulatedMember member = startAt(unusedAddress(), "orders", RIGHT,
+				() -> Stream.concat(failingWhile(down).seeds().stream(), rows.stream()).toList());
+		advance(20);
+		down.set(false);
+		advance(1.5);
+		rows.add(old.joinAddress());
+		advance(2);
+		assertThat(state(member)).isEqualTo(ArrivalState.FOUND);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aPausedSeedIsAwaited(boolean staysListed) {
+		SimulatedMember old = established("orders", RIGHT);
+		old.pause(Duration.ofSeconds(40));
+		List<String> listed = new ArrayList<>(List.of(old.joinAddress()));
+		SimulatedMember member = startAt(unusedAddress(), "orders", RIGHT, () -> List.copyOf(listed));
+		advance(3);
+		listed.removeIf((seed) -> !staysListed);
+		advance(36);
+		assertThat(state(member)).isEqualTo(ArrivalState.SEARCHING);
+		advance(4);
+		assertThat(state(member)).isEqualTo(ArrivalState.FOUND);
+	}
+
+	@Test
+	void aConnectionThatStaysSilentForAMinuteIsNobody() {
+		SimulatedMember proxy = established("orders", RIGHT);
+		proxy.pause(Duration.ofMinutes(5));
+		SimulatedMember member = start("orders", RIGHT, proxy.address());
+		advance(61);
+		assertThat(state(member)).isEqualTo(ArrivalState.FIRST);
+	}
+
+	@Test
+	void aSeedThatAnswersOnlyByUdpFailsTheStartAfterAMinute() {
+		SimulatedMember old = established("orders", RIGHT);
+		this.cluster.simulation().network().inbound(old.address(), LinkConditions.GOOD.withStreamsBlocked());
+		SimulatedMember member = start("orders", RIGHT, old.address());
+		advance(59);
+		assertThat(state(member)).isEqualTo(ArrivalState.FETCHING);
+		advance(2);
+		assertThat(failure(member)).contains(old.joinAddress(), "Allow TCP");
+	}
+
+	@Test
+	void aColdStartBesideAnUnreachableAddressTakesOnlyTheGrace() {
+		InetSocketAddress silent = unusedAddress();
+		this.cluster.simulation().network().silent(silent, true);
+		SimulatedMember member = start("orders", RIGHT, silent);
+		advance(11.1);
+		assertThat(state(member)).isEqualTo(ArrivalState.FIRST);
+	}
+
+	@Test
+	void aMemberThatOtherHostsCanReachWaitsForThemAlthoughItsSeedsAreOnLoopback() {
+		InetSocketAddress address = unusedAddress();
+		SimulatedMember old = start("orders", RIGHT, address);
+		advance(11);
+		SimulatedMember seed = this.cluster.startMemberlist("seed", address, (config) -> config.withLabel(RIGHT)
+			.withSeeds((seeds) -> seeds.withAddresses(List.of("127.0.0.1:7946"))), Delegates.none());
+		advance(9);
+		assertThat(List.of(state(old), state(seed))).containsExactly(ArrivalState.FIRST, ArrivalState.FOUND);
+	}
+
+	@Test
+	void newcomersOnLoopbackThatFindEachOtherDoNotWait() {
+		InetSocketAddress[] all = { new InetSocketAddress("127.0.0.1", 7001),
+				new InetSocketAddress("127.0.0.1", 7002) };
+		List<SimulatedMember> members = Stream.of(all)
+			.map((own) -> startAt(own, "orders", RIGHT, listing(all)))
+			.toList();
+		advance(0.5);
+		assertThat(members).allMatch((member) -> state(member).isEstablished());
+	}
+
+	private SimulatedMember established(String application, String clusterName) {
+		SimulatedMember member = start(application, clusterName);
+		advance(11);
+		assertThat(state(member)).isEqualTo(ArrivalState.FIRST);
+		return member;
+	}
+
+	private SimulatedMember start(String application, String clusterName, InetSocketAddress... seeds) {
+		return startAt(unusedAddress(), application, clusterName, listing(seeds));
+	}
+
+	private SimulatedMember startAt(InetSocketAddress address, String application, String clusterName,
+			SeedProvider provider) {
+		SimulatedMember member = this.cluster.startMemberlist(application + "-" + ++this.count, address,
+				(config) -> config.withLabel(clusterName).withSeeds((seeds) -> seeds.withProvider(provider)),
+				Delegates.none());
+		InternalMemberlist.of(member.memberlist()).setApplicationName(application);
+		return member;
+	}
+
+	private static SeedProvider listing(InetSocketAddress... addresses) {
+		return failingWhile(new AtomicBoolean(), addresses);
+	}
+
+	private static SeedProvider failingWhile(AtomicBoolean down, InetSocketAddress... addresses) {
+		return () -> {
+			if (down.get()) {
+				throw new IOException("the database is down");
+			}
+			return Stream.of(addresses).map(Addresses::format).toList();
+		};
+	}
+
+	private String failure(SimulatedMember member) {
+		return this.cluster.await(await(member, ArrivalSteps::whenDecided).handle((state, failure) -> "" + failure));
+	}
+
+	private static CompletableFuture<?> await(SimulatedMember member,
+			Function<ArrivalSteps, CompletableFuture<?>> step) {
+		return InternalMemberlist.of(member.memberlist()).onArrival(step);
+	}
+
+	private static ArrivalState state(SimulatedMember member) {
+		return InternalMemberlist.of(member.memberlist()).arrivalState();
+	}
+
+	private InetSocketAddress unusedAddress() {
+		return this.cluster.simulation().nextAddress();
+	}
+
+	private void advance(double seconds) {
+		this.cluster.advance(Duration.ofMillis((long) (seconds * 1000)));
+	}
+
+	/** A seed table with one row. */
+	private record Row(String address, boolean expired) implements AnnouncingSeedProvider {
+
+		@Override
+		public List<String> seeds() {
+			return List.of(this.address);
+		}
+
+		@Override
+		public boolean isExpired(String seed) {
+			return this.expired;
+		}
+
+		@Override
+		public void announce(String name, InetSocketAddress advertised) {
+		}
+
+		@Override
+		public void close() {
+		}
+
+	}
+
+}
