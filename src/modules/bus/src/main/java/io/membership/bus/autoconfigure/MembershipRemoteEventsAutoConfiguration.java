@@ -26,6 +26,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -38,6 +39,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Auto-configuration for remote events and cluster-wide cache eviction.
@@ -74,11 +76,15 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	}
 
 	@Bean
+	EvictionSender membershipEvictionSender(ObjectProvider<RemoteEvents> events) {
+		return new EvictionSender(SingletonSupplier.of(events::getObject));
+	}
+
+	@Bean
 	DefaultClusterCaches membershipListedCaches(RemoteEventsProperties properties, Environment environment,
-			ObjectProvider<RemoteEvents> events) {
+			EvictionSender sender) {
 		String scope = PropertyValues.resolveScope(properties.cacheScope(), environment, "application");
-		return new DefaultClusterCaches(scope, properties.caches(), (event) -> events.getObject().sendEviction(event),
-				AfterCommit::updateCacheAtTheEnd);
+		return new DefaultClusterCaches(scope, properties.caches(), sender::send, AfterCommit::updateCacheAtTheEnd);
 	}
 
 	@Bean
@@ -94,6 +100,24 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	@Bean
 	static CacheManagerPostProcessor membershipCacheManagerPostProcessor(ObjectProvider<DefaultClusterCaches> caches) {
 		return new CacheManagerPostProcessor(caches::getObject);
+	}
+
+	/**
+	 * Finds the remote events late, because a cache manager may be needed before the
+	 * member, but only once, because a task can still evict when the beans are gone.
+	 */
+	record EvictionSender(
+			SingletonSupplier<RemoteEvents> events) implements SmartInitializingSingleton, AopInfrastructureBean {
+
+		@Override
+		public void afterSingletonsInstantiated() {
+			this.events.obtain();
+		}
+
+		void send(Object eviction) {
+			this.events.obtain().sendEviction(eviction);
+		}
+
 	}
 
 	/** A separate bean, so that a test can mock it while the member keeps running. */

@@ -30,7 +30,6 @@ public final class AfterCommit {
 	 * transaction; {@code null} for none
 	 */
 	static void send(Message message, @Nullable Object source) {
-		message.requireRunningMember();
 		boolean deferred = (REACTIVE_TRANSACTIONS_PRESENT && ReactiveSynchronization.deferUntilCommit(message, source))
 				|| (TRANSACTIONS_PRESENT && ThreadSynchronization.deferUntilCommit(message));
 		if (!deferred) {
@@ -60,13 +59,7 @@ public final class AfterCommit {
 	/** An encoded event. */
 	interface Message {
 
-		/**
-		 * Throws an exception if the member has stopped, so that a transaction does not
-		 * commit without its events.
-		 */
-		void requireRunningMember();
-
-		/** Sends the event, and throws an exception if the send queue rejects it. */
+		/** Sends the event, and throws an exception if the send queue stays full. */
 		void send();
 
 		/**

@@ -138,6 +138,11 @@ public final class MessageChannel {
 		return sent;
 	}
 
+	/** Returns whether the channel is closed, or its member has shut down. */
+	boolean isClosed() {
+		return this.outbox.isClosed();
+	}
+
 	private final class Listener implements Topic.Listener {
 
 		@Override

@@ -15,6 +15,7 @@ import io.membership.MemberStatus;
 import io.membership.channel.Channels;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
+import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.ArrivalState;
 import io.membership.internal.spi.ArrivalSteps;
@@ -62,6 +63,8 @@ final class Outbox {
 	/** Counts the messages in {@link #queue}; the topic counts its own. */
 	private final BacklogCounter backlog;
 
+	private final TopicMetrics metrics;
+
 	private final ReentrantLock lock = new ReentrantLock();
 
 	private final Condition notFull = this.lock.newCondition();
@@ -101,12 +104,13 @@ final class Outbox {
 	/** Whether a call of {@link #drainToTopic} is pending. */
 	private boolean draining;
 
-	private boolean closed;
+	private volatile boolean closed;
 
 	Outbox(Cluster cluster) {
 		this.runtime = InternalCluster.of(cluster).runtime();
 		this.cluster = InternalCluster.of(cluster);
 		this.backlog = InternalChannels.of(Channels.of(cluster)).topics().backlog();
+		this.metrics = InternalChannels.of(Channels.of(cluster)).metrics();
 	}
 
 	/** Sets the topic, on the event loop and before any other task of this outbox. */
@@ -227,6 +231,10 @@ final class Outbox {
 		return this.closeCompleted;
 	}
 
+	boolean isClosed() {
+		return this.closed;
+	}
+
 	/** Called when the member has shut down, after which nothing can be sent. */
 	void discardUnsentMessages() {
 		runWithLock(() -> {
@@ -235,6 +243,7 @@ final class Outbox {
 			}
 			this.closed = true;
 			this.queue.forEach((message) -> this.backlog.remove(message.length));
+			this.metrics.recordUnsent(this.queue.size());
 			this.queue.clear();
 			this.notFull.signalAll();
 		});

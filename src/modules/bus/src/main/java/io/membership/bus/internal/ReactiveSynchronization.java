@@ -61,11 +61,6 @@ final class ReactiveSynchronization implements TransactionSynchronization {
 	}
 
 	@Override
-	public Mono<Void> beforeCommit(boolean readOnly) {
-		return Mono.fromRunnable(() -> this.messages.forEach(Message::requireRunningMember));
-	}
-
-	@Override
 	public Mono<Void> afterCompletion(int status) {
 		if (status == STATUS_ROLLED_BACK) {
 			return Mono.empty();

@@ -3,6 +3,7 @@ package io.membership.bus.internal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +14,8 @@ import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.bus.internal.cache.EvictionsSkipped;
+import io.membership.channel.Channels;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.LifecycleState;
 import io.membership.internal.spi.Futures;
@@ -62,6 +65,8 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 	/** Ignored types, so that each is logged only once. */
 	private final Set<String> loggedUnknownTypes = ConcurrentHashMap.newKeySet();
+
+	private final Map<String, RateLimit> unsentWarningsByType = new ConcurrentHashMap<>();
 
 	/**
 	 * Events published before the first start, for example while beans are initialized.
@@ -150,8 +155,8 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	}
 
 	/**
-	 * Keeps listening, so that the events of remaining tasks and destroy methods fail
-	 * instead of staying local. Spring removes a listener bean just before it calls this
+	 * Keeps listening, so that the events of remaining tasks and destroy methods are
+	 * reported as unsent. Spring removes a listener bean just before it calls this
 	 * destroy method.
 	 */
 	public void keepListening() {
@@ -168,17 +173,17 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	}
 
 	/**
-	 * Sends a locally published event if it is a remote event.
+	 * Sends a locally published event if it is a remote event. After the member has
+	 * stopped, the event stays local, and is logged and counted.
 	 * @param event any application event
 	 * @throws IllegalArgumentException if it is a remote event that cannot be sent
-	 * @throws IllegalStateException if this member has stopped, or its send queue stays
-	 * full
+	 * @throws IllegalStateException if the send queue stays full
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
 		Object payload = (event instanceof PayloadApplicationEvent<?> published) ? published.getPayload() : event;
 		if (!(event instanceof ReceivedRemoteEvent) && RemoteEventTypes.isRemote(payload.getClass())) {
-			send(payload, false, (message) -> AfterCommit.send(message, event.getSource()));
+			send(payload, (message) -> AfterCommit.send(message, event.getSource()));
 		}
 		else if (event instanceof ContextClosedEvent close && close.getApplicationContext() == this.context) {
 			awaitReceivers();
@@ -240,13 +245,13 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	 * @throws IllegalStateException if the send queue stays full for ten seconds
 	 */
 	public void sendEviction(Object eviction) {
-		send(eviction, true, OutgoingEvent::sendNowAndAtTheEnd);
+		send(eviction, OutgoingEvent::sendNowAndAtTheEnd);
 	}
 
-	private void send(Object event, boolean eviction, Consumer<OutgoingEvent> sender) {
+	private void send(Object event, Consumer<OutgoingEvent> sender) {
 		String type = event.getClass().getName();
 		this.observer.observePublish(type, (traceParent) -> {
-			sender.accept(new OutgoingEvent(type, this.format.encode(event, traceParent), eviction));
+			sender.accept(new OutgoingEvent(type, this.format.encode(event, traceParent)));
 			return CompletableFuture.completedFuture(null);
 		}).join();
 	}
@@ -275,24 +280,9 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 
 		private final byte[] message;
 
-		private final boolean eviction;
-
-		private OutgoingEvent(String type, byte[] message, boolean eviction) {
+		private OutgoingEvent(String type, byte[] message) {
 			this.type = type;
 			this.message = message;
-			this.eviction = eviction;
-		}
-
-		@Override
-		public void requireRunningMember() {
-			if (RemoteEvents.this.started && !isRunning()) {
-				throw notRunning();
-			}
-		}
-
-		private IllegalStateException notRunning() {
-			return new IllegalStateException("Remote event of type " + this.type
-					+ " was not sent because this member has stopped. Publish it from a task that the shutdown waits for");
 		}
 
 		@Override
@@ -302,20 +292,33 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 			}
 			MessageChannel open = RemoteEvents.this.channel;
 			if (open == null) {
-				if (!this.eviction) {
-					throw notRunning();
-				}
-				// The data has changed already, and the other members clear their caches
-				// again after a departure.
-				logger.warn("Remote event of type {} was not sent because this member is not running", this.type);
+				reportUnsent();
 				return;
 			}
 			try {
 				open.send(this.message);
 			}
 			catch (IllegalStateException ex) {
-				open.sendLossMarker();
-				throw ex;
+				if (!open.isClosed()) {
+					open.sendLossMarker();
+					throw ex;
+				}
+				reportUnsent();
+			}
+		}
+
+		/**
+		 * Does not throw, because the end of the member must not undo the work of a task
+		 * that outlasts it.
+		 */
+		private void reportUnsent() {
+			Cluster stopped = RemoteEvents.this.cluster;
+			InternalChannels.of(Channels.of(stopped)).metrics().recordUnsent(1);
+			RateLimit warnings = RemoteEvents.this.unsentWarningsByType.computeIfAbsent(this.type,
+					(key) -> new RateLimit(Duration.ofMinutes(1)));
+			if (warnings.tryAcquire(InternalCluster.of(stopped).runtime().nanoTime())) {
+				logger.warn("Remote event of type {} was not sent because this member has stopped "
+						+ "({} similar warnings suppressed)", this.type, warnings.takeSuppressed());
 			}
 		}
 

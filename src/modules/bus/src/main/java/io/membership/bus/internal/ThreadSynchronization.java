@@ -135,11 +135,6 @@ final class ThreadSynchronization implements TransactionSynchronization, Priorit
 	}
 
 	@Override
-	public void beforeCommit(boolean readOnly) {
-		this.messages.forEach(Message::requireRunningMember);
-	}
-
-	@Override
 	public void afterCommit() {
 		this.committed = true;
 		sendAndClear(this.evictions);

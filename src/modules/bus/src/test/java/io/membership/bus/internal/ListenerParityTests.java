@@ -10,7 +10,6 @@ import io.membership.bus.autoconfigure.MembershipRemoteEventsAutoConfiguration;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.testing.RecordedLog;
-import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,11 +23,9 @@ import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.event.TransactionalEventListener;
-import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** A remote event reaches a listener as a local one does, or the startup says why not. */
 class ListenerParityTests {
@@ -50,32 +47,6 @@ class ListenerParityTests {
 			applications.start(0, MessageObserver.NONE);
 			applications.start(1, MessageObserver.NONE, FollowUp.class).publishEvent(new Untyped("first"));
 			assertThat(applications.received()).containsExactly(new Untyped("first"), Signal.PLAIN);
-		}
-	}
-
-	@Test
-	void anEventThatIsPublishedAfterTheStopFailsForItsPublisher() {
-		try (SimulatedApplications applications = new SimulatedApplications()) {
-			ApplicationContext sender = applications.start(0, MessageObserver.NONE);
-			applications.stopSending();
-			assertThatIllegalStateException().isThrownBy(() -> sender.publishEvent(new Placed(1)))
-				.withMessageContaining("Placed was not sent");
-		}
-	}
-
-	@Test
-	void aTransactionThatOutlastsItsMemberDoesNotCommitWithoutItsEvents() {
-		JdbcDataSource database = new JdbcDataSource();
-		database.setUrl("jdbc:h2:mem:");
-		try (SimulatedApplications applications = new SimulatedApplications()) {
-			ApplicationContext sender = applications.start(0, MessageObserver.NONE);
-			assertThatIllegalStateException()
-				.isThrownBy(() -> new TransactionTemplate(new DataSourceTransactionManager(database))
-					.executeWithoutResult((status) -> {
-						sender.publishEvent(new Placed(1));
-						applications.stopSending();
-					}))
-				.withMessageContaining("Placed was not sent");
 		}
 	}
 

@@ -31,7 +31,7 @@ class ReactiveTransactionTests {
 	@ParameterizedTest
 	@CsvSource({ "commit,commit committed", "rollback,rollback", "failure,inDoubt" })
 	void anEventOfATransactionalEventPublisherFollowsTheOutcome(String outcome, String expected) {
-		TransactionalOperator.create(new Transactions(outcome.equals("failure"))).execute((status) -> {
+		TransactionalOperator.create(new Transactions(this.steps, outcome.equals("failure"))).execute((status) -> {
 			if (outcome.equals("rollback")) {
 				status.setRollbackOnly();
 			}
@@ -42,7 +42,7 @@ class ReactiveTransactionTests {
 
 	@Test
 	void anImportWithATransactionForEachRowKeepsOneSynchronization() {
-		Transactions transactions = new Transactions(false);
+		Transactions transactions = new Transactions(this.steps, false);
 		TransactionalOperator row = TransactionalOperator.create(transactions,
 				new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_REQUIRES_NEW));
 		Mono<Integer> importRow = row.transactional(this.publisher.publishEvent("row"))
@@ -58,10 +58,6 @@ class ReactiveTransactionTests {
 	}
 
 	private final class RecordedMessage implements AfterCommit.Message {
-
-		@Override
-		public void requireRunningMember() {
-		}
 
 		@Override
 		public void send() {
@@ -80,11 +76,14 @@ class ReactiveTransactionTests {
 
 	}
 
-	private final class Transactions extends AbstractReactiveTransactionManager {
+	static final class Transactions extends AbstractReactiveTransactionManager {
+
+		private final List<String> steps;
 
 		private final boolean failing;
 
-		private Transactions(boolean failing) {
+		Transactions(List<String> steps, boolean failing) {
+			this.steps = steps;
 			this.failing = failing;
 		}
 
@@ -117,12 +116,12 @@ class ReactiveTransactionTests {
 		@Override
 		protected Mono<Void> doCommit(TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
 			return this.failing ? Mono.error(new TransactionSystemException("Connection lost"))
-					: Mono.fromRunnable(() -> ReactiveTransactionTests.this.steps.add("commit"));
+					: Mono.fromRunnable(() -> this.steps.add("commit"));
 		}
 
 		@Override
 		protected Mono<Void> doRollback(TransactionSynchronizationManager manager, GenericReactiveTransaction status) {
-			return Mono.fromRunnable(() -> ReactiveTransactionTests.this.steps.add("rollback"));
+			return Mono.fromRunnable(() -> this.steps.add("rollback"));
 		}
 
 	}

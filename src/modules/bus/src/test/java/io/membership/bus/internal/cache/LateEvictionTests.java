@@ -62,8 +62,8 @@ class LateEvictionTests {
 	@Tag("ci")
 	void whatIsPublishedWhileBeansAreDestroyedIsLogged(CapturedOutput output) {
 		application("leaving").sources(Cleanup.class).run().close();
-		assertThat(output).contains("Invocation of destroy method failed", "Closed was not sent",
-				"CacheEviction was not sent");
+		assertThat(output).contains("Closed was not sent", "CacheEviction was not sent")
+			.doesNotContain("Invocation of destroy method failed");
 	}
 
 	private static SpringApplicationBuilder application(String name) {

@@ -37,6 +37,11 @@ public final class TopicMetrics {
 		return this.counts.get(counter.ordinal());
 	}
 
+	/** Counts messages that never reached a topic, because this member had stopped. */
+	public void recordUnsent(long count) {
+		add(Counter.ABANDONED, count);
+	}
+
 	void add(Counter counter, long amount) {
 		this.counts.addAndGet(counter.ordinal(), amount);
 	}
