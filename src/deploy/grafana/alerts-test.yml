@@ -440,6 +440,37 @@ tests:
         exp_samples:
           - {labels: '{alertname="MembershipClusterNameMismatch"}', value: 1}
 
+  - name: Instances keep trying seeds with another key or TLS setting
+    interval: 15s
+    input_series:
+      - series: 'membership_drops_total{job="app",instance="a",membership_cluster="a",reason="decryption_failed"}'
+        values: '1+0.25x60'
+      - series: 'membership_drops_total{job="app",instance="b",membership_cluster="b",reason="not_encrypted"}'
+        values: '1+0.25x60'
+      - series: 'membership_drops_total{job="app",instance="c",membership_cluster="c",reason="unexpected_encryption"}'
+        values: '1+0.25x60'
+      - series: 'membership_drops_total{job="app",instance="d",membership_cluster="d",reason="tls_refused"}'
+        values: '1+0.25x60'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="MembershipEncryptionMismatch"}', value: 4}
+
+  - name: A port scan, an HTTP health check, or late packets after a key rotation are quiet
+    interval: 15s
+    input_series:
+      - series: 'membership_drops_total{job="app",instance="a",reason="not_encrypted"}'
+        values: '1x19 20+20x4 100x75'
+      - series: 'membership_drops_total{job="app",instance="a",reason="http"}'
+        values: '1+3x99'
+      - series: 'membership_drops_total{job="app",instance="b",membership_cluster="shop",reason="decryption_failed"}'
+        values: '1x19 4x79'
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[24m])
+        eval_time: 24m
+        exp_samples: []
+
   - name: A stray packet, or one failed start, of another cluster is quiet
     interval: 15s
     input_series:

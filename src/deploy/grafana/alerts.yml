@@ -242,6 +242,17 @@ groups:
           summary: "Members of {{ or $labels.membership_cluster `the cluster without a name` }} keep rejecting a peer with another cluster name"
           description: "Search their logs for 'another name' to find its address. Correct its membership.cluster-name. If it belongs to another cluster, correct the seeds of both."
 
+      # Both sides count a refusal, so this also fires if only the refused instance is monitored. A port scan is a single burst.
+      - alert: MembershipEncryptionMismatch
+        expr: >-
+          max by (membership_cluster) (increase(membership_drops_total{reason=~"decryption_failed|not_encrypted|unexpected_encryption|tls_refused"}[6m])) > 1.5
+        for: 8m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Members of {{ or $labels.membership_cluster `the cluster without a name` }} keep failing to communicate with a peer that has another key or TLS setting"
+          description: "Their logs and diagnoses name the peer. Compare membership.encryption.keys and membership.ssl.bundle of both. If it belongs to another cluster, correct the seeds."
+
   - name: membership-messages
     rules:
       - alert: MembershipMessagesDropped

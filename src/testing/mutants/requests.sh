@@ -35,7 +35,7 @@ mutant 'a request that fails in the codec keeps its permit' UnauthenticatedStrea
 mutant 'a request that cannot be decrypted keeps its permit' UnauthenticatedStreamTests#aRequestKeepsItsBytesAfterAResetUntilItIsDecoded \
   InboundRequests.java 'sendReply(reply, new Message.ErrorReply(String.valueOf(refusal.getMessage())));' ''
 mutant 'a request with another label keeps its permit' UnauthenticatedStreamTests#everyKindOfRequestReturnsItsPermitAndItsBytes \
-  InboundRequests.java 'reply.send(StreamCodec.encodeLabelRefusal());' ''
+  InboundRequests.java 'reply.send(RefusalTrailer.append(StreamCodec.encodeLabelRefusal(), this.context.application()));' ''
 mutant 'a dropped request keeps its permit' UnauthenticatedStreamTests#aDecodedRequestOfAnyKindIsDroppedIfItExceedsTheBudget \
   InboundRequests.java 'reply.close();' ''
 mutant 'a user message keeps its permit' UnauthenticatedStreamTests#everyKindOfRequestReturnsItsPermitAndItsBytes \

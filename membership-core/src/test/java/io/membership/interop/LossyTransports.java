@@ -176,6 +176,16 @@ final class LossyTransports implements TransportFactory {
 		}
 
 		@Override
+		public boolean isEstablished() {
+			return this.handler.isEstablished();
+		}
+
+		@Override
+		public int application() {
+			return this.handler.application();
+		}
+
+		@Override
 		public FrameScanner requestScanner() {
 			return this.handler.requestScanner();
 		}

@@ -39,6 +39,10 @@ final class ErrorBoundary implements StreamErrors {
 		this.handler = handler;
 	}
 
+	@Nullable TransportHandler handler() {
+		return this.handler;
+	}
+
 	@Override
 	public void runCatching(Runnable task) {
 		try {

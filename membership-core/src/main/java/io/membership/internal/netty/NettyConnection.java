@@ -64,13 +64,21 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
 			this.listener.onConnected();
 		}
 		else {
-			this.listener.onClosed(Failures.connectFailed(this.peer, connected.cause()));
+			this.listener
+				.onClosed(TlsRefusals.withSender(channel(), Failures.connectFailed(this.peer, connected.cause())));
 		}
 	}
 
 	@Override
 	public void handlerAdded(ChannelHandlerContext context) {
 		this.channel = context.channel();
+	}
+
+	@Override
+	public void channelActive(ChannelHandlerContext context) {
+		if (this.listener != null) {
+			this.listener.onAccepted();
+		}
 	}
 
 	@Override
@@ -211,7 +219,7 @@ final class NettyConnection extends ChannelInboundHandlerAdapter implements Conn
 
 	private void onBroken(Throwable cause) {
 		if (this.listener != null) {
-			this.listener.onClosed(Failures.connectionBroken(this.peer, cause));
+			this.listener.onClosed(TlsRefusals.withSender(channel(), Failures.connectionBroken(this.peer, cause)));
 		}
 	}
 

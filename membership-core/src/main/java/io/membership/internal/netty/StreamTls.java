@@ -7,6 +7,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 import io.membership.TlsEngines;
+import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.stream.ByteBudget;
 import io.membership.internal.spi.LimitedExecutor;
 import io.netty.channel.Channel;
@@ -86,6 +87,10 @@ final class StreamTls {
 		engine.setUseClientMode(!inbound);
 		if (inbound) {
 			engine.setNeedClientAuth(true);
+		}
+		TransportHandler member = this.streamContext.boundary().handler();
+		if (member != null) {
+			TlsRefusals.configure(stream, engine, member);
 		}
 		TlsHandshakeHandler guard = new TlsHandshakeHandler(engine, peer, inbound, this.streamContext,
 				inbound ? this.inboundLimiter : this.outboundLimiter, this.handshakeBudget);

@@ -15,7 +15,9 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 
 import io.membership.Addresses;
 import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.RefusalTrailer;
 import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.stream.ByteBudget;
 import io.membership.internal.runtime.stream.ForeignProtocols;
 import io.membership.internal.spi.SafeText;
@@ -65,8 +67,10 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 
 	private static final Logger logger = LoggerFactory.getLogger(TlsHandshakeHandler.class);
 
+	private static final byte ALERT_RECORD = 21;
+
 	/** A fatal alert of TLS 1.2, "unexpected message". */
-	private static final byte[] UNEXPECTED_MESSAGE_ALERT = { 21, 3, 3, 0, 2, 2, 10 };
+	private static final byte[] UNEXPECTED_MESSAGE_ALERT = { ALERT_RECORD, 3, 3, 0, 2, 2, 10 };
 
 	private final SSLEngine engine;
 
@@ -101,6 +105,9 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 	private boolean firstBytesChecked;
 
 	private boolean peerSentHttp;
+
+	/** From the refusal of a peer without TLS. */
+	private int peerApplication;
 
 	private @Nullable FrameRefusedException limitException;
 
@@ -146,6 +153,11 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 
 	@Override
 	public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+		if (isWithheldAlert((ByteBuf) message)) {
+			ReferenceCountUtil.release(message);
+			promise.trySuccess();
+			return;
+		}
 		if (this.state != State.HANDSHAKING) {
 			context.write(message, promise);
 			return;
@@ -184,6 +196,7 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 		if (!this.firstBytesChecked) {
 			this.firstBytesChecked = true;
 			this.peerSentHttp = ForeignProtocols.isHttp(read.nioBuffer());
+			this.peerApplication = RefusalTrailer.read(read.nioBuffer());
 		}
 		// There can be earlier input, because epoll reads a socket to its end once the
 		// peer has closed it, even if auto-read is off.
@@ -193,6 +206,17 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 			this.pendingInput = input;
 			resume();
 		}
+	}
+
+	/**
+	 * A searching member refuses nobody. ALPN shows that to the peer, but not if the
+	 * handshake fails earlier, for lack of a common version or cipher.
+	 */
+	private boolean isWithheldAlert(ByteBuf record) {
+		return this.inbound && this.state != State.AUTHENTICATED && record.isReadable()
+				&& record.getByte(record.readerIndex()) == ALERT_RECORD
+				&& this.streamContext.boundary().handler() instanceof TransportHandler member
+				&& !member.isEstablished();
 	}
 
 	private boolean reserveOrDropConnection(int bytes) {
@@ -314,7 +338,10 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 		if (cause instanceof SSLException failure && Failures.isTransportFailure(failure)) {
 			return Failures.connectionBroken(this.peer, cause);
 		}
-		return this.peerSentHttp ? ForeignProtocols.unexpectedHttp() : Failures.tlsHandshakeFailed(this.peer, cause);
+		IOException failure = this.peerSentHttp ? ForeignProtocols.unexpectedHttp()
+				: Failures.tlsHandshakeFailed(this.peer, cause);
+		return (failure instanceof FrameRefusedException refusal) ? refusal.withApplication(this.peerApplication)
+				: failure;
 	}
 
 	@Override
@@ -363,10 +390,15 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 		if (this.inbound && this.limitException == null && !canceled && !(cause instanceof ClosedChannelException)
 				&& toHandshakeException(cause) instanceof FrameRefusedException refusal) {
 			this.streamContext.boundary().reportDrop(refusal.reason(), this.peer);
-			if (cause instanceof NotSslRecordException) {
+			if (cause instanceof NotSslRecordException
+					&& this.streamContext.boundary().handler() instanceof TransportHandler member
+					&& member.isEstablished()) {
 				// The engine sends no alert to a peer that does not speak TLS. Send one,
 				// so that the peer can report the mismatch.
-				stream.pipeline().context(this).writeAndFlush(Unpooled.wrappedBuffer(UNEXPECTED_MESSAGE_ALERT));
+				stream.pipeline()
+					.context(this)
+					.writeAndFlush(Unpooled
+						.wrappedBuffer(RefusalTrailer.append(UNEXPECTED_MESSAGE_ALERT, member.application())));
 			}
 		}
 	}

@@ -8,6 +8,12 @@ import java.io.IOException;
  */
 public class FrameRefusedException extends IOException {
 
+	/** The {@link #application()} of a peer that has not found its cluster. */
+	public static final int SEARCHING = -1;
+
+	/** An {@link #application()} that is only known to differ from this member's. */
+	public static final int OTHER_APPLICATION = -2;
+
 	private static final long serialVersionUID = 1L;
 
 	private final DropReason reason;
@@ -25,9 +31,22 @@ public class FrameRefusedException extends IOException {
 		this.application = application;
 	}
 
-	/** Returns the hash of the refusing member's application, or 0 if it sent none. */
+	/**
+	 * Returns the hash of the refusing member's application, {@link #SEARCHING},
+	 * {@link #OTHER_APPLICATION}, or 0 if the peer has sent nothing about itself.
+	 */
 	public int application() {
 		return this.application;
+	}
+
+	/** Returns a copy with the given {@link #application()}, or this exception for 0. */
+	public FrameRefusedException withApplication(int application) {
+		if (application == 0) {
+			return this;
+		}
+		FrameRefusedException copy = new FrameRefusedException(this.reason, String.valueOf(getMessage()), application);
+		copy.initCause(getCause());
+		return copy;
 	}
 
 	public DropReason reason() {

@@ -160,6 +160,13 @@ public interface Transport {
 	interface ConnectionListener {
 
 		/**
+		 * Called when the peer's host has accepted the connection, if a TLS handshake
+		 * must finish before {@link #onConnected()}. A paused peer gets no further.
+		 */
+		default void onHandshaking() {
+		}
+
+		/**
 		 * Called when the peer has accepted the connection, before the frame is written.
 		 * @return whether to write it; otherwise the operation fails
 		 */

@@ -64,6 +64,20 @@ public interface TransportHandler {
 	void onDropped(DropReason reason, @Nullable InetSocketAddress from);
 
 	/**
+	 * Returns whether the member has found its cluster. Until then, it closes the
+	 * connection of a peer with other settings without a refusal, because its own
+	 * settings may be the wrong ones.
+	 */
+	default boolean isEstablished() {
+		return true;
+	}
+
+	/** Returns the hash of the application's name for refusals, or 0 if it is unknown. */
+	default int application() {
+		return 0;
+	}
+
+	/**
 	 * Creates the scanner that finds the end of a request frame on an inbound stream.
 	 * @return a new scanner
 	 */

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class AesGcm {
 
+	/** The text of memberlist, by which a peer recognizes the refusal. */
+	static final String NO_KEY_ERROR = "no installed keys could decrypt the message";
+
 	static final int NONCE_BYTES = 12;
 
 	static final int TAG_BYTES = 16;
@@ -116,7 +119,7 @@ final class AesGcm {
 				return (version == 0) ? unpaddedLength(out, plain) : plain;
 			}
 		}
-		throw new WireException(WireDrop.DECRYPTION_FAILED, "no installed keys could decrypt the message");
+		throw new WireException(WireDrop.DECRYPTION_FAILED, NO_KEY_ERROR);
 	}
 
 	private int tryDecryptWithKey(int index, GCMParameterSpec nonce, byte[] buf, int off, int len, byte[][] aad,

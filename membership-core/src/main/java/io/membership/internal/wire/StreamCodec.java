@@ -2,11 +2,13 @@ package io.membership.internal.wire;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
 
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.spi.WireException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes the stream frames of one member: one message, and the layers around
@@ -27,6 +29,10 @@ public final class StreamCodec {
 	static final int ENCRYPT_HEADER_BYTES = 5;
 
 	private static final int MAX_SMALL_MESSAGE_BYTES = 1024;
+
+	private static final String ENCRYPTED_ERROR = "remote state is encrypted and encryption is not configured";
+
+	private static final String PLAINTEXT_ERROR = "encryption is configured but remote state is not encrypted";
 
 	private final CodecSettings settings;
 
@@ -95,6 +101,20 @@ public final class StreamCodec {
 	 */
 	public Message decodeReply(byte[] frame) throws WireException {
 		return decode(frame, 0, true);
+	}
+
+	/**
+	 * Recognizes the errors with which memberlist and this library refuse a peer's
+	 * encryption settings.
+	 * @return the mismatch as this member would report it; {@code null} for other errors
+	 */
+	public static @Nullable WireDrop mismatchOf(Message.ErrorReply reply) {
+		return switch (reply.error().toLowerCase(Locale.ROOT)) {
+			case AesGcm.NO_KEY_ERROR -> WireDrop.DECRYPTION_FAILED;
+			case ENCRYPTED_ERROR -> WireDrop.NOT_ENCRYPTED;
+			case PLAINTEXT_ERROR -> WireDrop.UNEXPECTED_ENCRYPTION;
+			default -> null;
+		};
 	}
 
 	/**
@@ -215,12 +235,10 @@ public final class StreamCodec {
 		boolean encrypted = type == MessageType.ENCRYPT.code();
 		boolean configured = !settings.keyring().isEmpty();
 		if (encrypted && !configured) {
-			throw new WireException(WireDrop.UNEXPECTED_ENCRYPTION,
-					"remote state is encrypted and encryption is not configured");
+			throw new WireException(WireDrop.UNEXPECTED_ENCRYPTION, ENCRYPTED_ERROR);
 		}
 		if (!encrypted && configured && settings.verifyIncoming()) {
-			throw new WireException(WireDrop.NOT_ENCRYPTED,
-					"encryption is configured but remote state is not encrypted");
+			throw new WireException(WireDrop.NOT_ENCRYPTED, PLAINTEXT_ERROR);
 		}
 	}
 

@@ -1,6 +1,9 @@
 package io.membership.internal.wire;
 
+import java.nio.ByteBuffer;
+
 import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.runtime.RefusalTrailer;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.spi.msgpack.MsgpackReader;
 import io.membership.internal.spi.msgpack.MsgpackScanner;
@@ -55,7 +58,11 @@ final class StreamScanner implements FrameScanner {
 				case DONE -> false;
 			};
 		}
-		return (this.currentPart == Part.DONE && length >= this.position) ? this.position : NEED_MORE;
+		if (this.currentPart != Part.DONE || length < this.position) {
+			return NEED_MORE;
+		}
+		boolean hasTrailer = this.label == null && RefusalTrailer.read(ByteBuffer.wrap(buffer, 0, length)) != 0;
+		return hasTrailer ? length : this.position;
 	}
 
 	@Override

@@ -47,6 +47,10 @@ final class TestNode implements TransportHandler, AutoCloseable {
 
 	volatile boolean acceptsKey = true;
 
+	volatile boolean established = true;
+
+	volatile int application;
+
 	volatile Consumer<Packet> onPacket = (packet) -> {
 	};
 
@@ -149,6 +153,16 @@ final class TestNode implements TransportHandler, AutoCloseable {
 	@Override
 	public void onDropped(DropReason reason, @Nullable InetSocketAddress from) {
 		this.drops.add(reason);
+	}
+
+	@Override
+	public boolean isEstablished() {
+		return this.established;
+	}
+
+	@Override
+	public int application() {
+		return this.application;
 	}
 
 	@Override

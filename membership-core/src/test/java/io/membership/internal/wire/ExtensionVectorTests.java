@@ -1,11 +1,14 @@
 package io.membership.internal.wire;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
 import io.membership.cluster.internal.AnnouncedTags;
+import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.RefusalTrailer;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
 import org.junit.jupiter.api.Test;
@@ -38,7 +41,8 @@ class ExtensionVectorTests {
 	static Stream<Arguments> streams() {
 		Message.NodeState exited = new Message.NodeState("a", IP, 7946, null, 3, 2, VSN, ALL, RUN, true);
 		return Stream.of(arguments("push-pull", new Message.PushPull(false, List.of(exited), new byte[0])),
-				arguments("push-pull-searching", new Message.PushPull(true, List.of(), new byte[0], true, 0)));
+				arguments("push-pull-searching", new Message.PushPull(true, List.of(), new byte[0], true, 0)),
+				arguments("push-pull-application", new Message.PushPull(true, List.of(), new byte[0], false, 0x1234)));
 	}
 
 	static Stream<Arguments> serf() {
@@ -77,6 +81,19 @@ class ExtensionVectorTests {
 		SerfMessage decoded = SerfCodec.decode(ExtensionVectors.bytes(name));
 		assertThat(decoded).usingRecursiveComparison().isEqualTo(expected);
 		assertThat(SerfCodec.encode(decoded)).isEqualTo(ExtensionVectors.bytes(name));
+	}
+
+	@Test
+	void aTrailerMatchesItsVector() {
+		byte[] refusal = ExtensionVectors.bytes("label-refusal");
+		assertThat(RefusalTrailer.append(StreamCodec.encodeLabelRefusal(), 0x1234)).isEqualTo(refusal);
+		assertThat(RefusalTrailer.read(ByteBuffer.wrap(refusal))).isEqualTo(0x1234);
+		assertThat(RefusalTrailer.read(ByteBuffer.wrap(refusal, 0, refusal.length - 1))).isZero();
+		byte[] ack = ExtensionVectors.bytes("ack-searching");
+		assertThat(RefusalTrailer.append(MessageCodec.encodeStream(new Message.Ack(1, null)),
+				FrameRefusedException.SEARCHING))
+			.isEqualTo(ack);
+		assertThat(RefusalTrailer.read(ByteBuffer.wrap(ack))).isEqualTo(FrameRefusedException.SEARCHING);
 	}
 
 	@Test

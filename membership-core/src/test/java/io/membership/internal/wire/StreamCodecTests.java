@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.membership.Keyring;
 import io.membership.internal.runtime.DropReason;
@@ -118,6 +119,15 @@ class StreamCodecTests {
 				.withMessage("encryption is configured but remote state is not encrypted")
 				.satisfies((ex) -> assertThat(ex.reason()).isEqualTo(WireDrop.NOT_ENCRYPTED));
 		}
+	}
+
+	@Test
+	void onlyTheErrorsAboutEncryptionAreMismatches() {
+		assertThat(Stream.of("No installed keys could decrypt the message",
+				"Remote state is encrypted and encryption is not configured",
+				"Encryption is configured but remote state is not encrypted", "Cannot decrypt empty payload", "busy")
+			.map((error) -> StreamCodec.mismatchOf(new Message.ErrorReply(error)))).containsExactly(
+					WireDrop.DECRYPTION_FAILED, WireDrop.NOT_ENCRYPTED, WireDrop.UNEXPECTED_ENCRYPTION, null, null);
 	}
 
 	@Test

@@ -94,11 +94,12 @@ public final class RefusalAdvice {
 	}
 
 	/**
-	 * Returns whether a failed exchange shows that the peer is a member with another
-	 * cluster name, key, TLS setting or protocol.
+	 * Returns whether a failed exchange shows that the peer is an established member with
+	 * another cluster name, key, TLS setting or protocol.
 	 */
 	public static boolean isMismatch(IOException cause) {
-		return cause instanceof FrameRefusedException refusal && MISMATCHES.contains(refusal.reason());
+		return cause instanceof FrameRefusedException refusal && MISMATCHES.contains(refusal.reason())
+				&& refusal.application() != FrameRefusedException.SEARCHING;
 	}
 
 	/**
@@ -157,6 +158,14 @@ public final class RefusalAdvice {
 		}
 		if (reason == WireDrop.UNKNOWN_TYPE) {
 			return new Advice(peer + " responds, but not in the gossip protocol.", WRONG_PORT_ACTION);
+		}
+		if (reason == WireDrop.UNEXPECTED_ENCRYPTION && !config.encryption().keyring().isEmpty()) {
+			return new Advice(peer + " requires encryption, but this member sends plaintext.",
+					"Set membership.encryption.verify-outgoing=true.");
+		}
+		if (reason == WireDrop.NOT_ENCRYPTED && !config.encryption().verifyIncoming()) {
+			return new Advice(peer + " has no encryption key, but this member encrypts.",
+					"Set membership.encryption.verify-outgoing=false until all members have membership.encryption.keys.");
 		}
 		Advice advice = of(reason, peer, config);
 		// A Serf agent has no label and encrypts its error reply without one. A member

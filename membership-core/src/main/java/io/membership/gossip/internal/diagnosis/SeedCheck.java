@@ -146,6 +146,11 @@ public final class SeedCheck {
 			.exchangeWithUnknownService(target.address, ping, TCP_TIMEOUT, new Streams.ReplyHandler() {
 
 				@Override
+				public void onHandshaking() {
+					target.tcpConnected = true;
+				}
+
+				@Override
 				public boolean onConnected() {
 					target.tcpConnected = true;
 					return true;

@@ -292,9 +292,9 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				EncryptionMonitor.KEY_USAGE_WARNING_THRESHOLD);
 		InboundPackets packets = new InboundPackets(this.context, packetCodec, this.acks, this.pingResponder,
 				this.aliveGate, this.delegateDispatcher, reachability, () -> this.extension);
-		this.inbound = new Inbound(this.context.refusals(), frames, packets,
+		this.inbound = new Inbound(this.context, this, frames, packets,
 				new InboundRequests(this.context, frames, this.pingResponder, this.pushPull, this.delegateDispatcher,
-						this.socketFailureDetector, reachability, () -> this.extension));
+						this.socketFailureDetector, reachability, () -> this.extension, this));
 	}
 
 	/**

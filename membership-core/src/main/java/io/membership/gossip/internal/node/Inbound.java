@@ -2,7 +2,8 @@ package io.membership.gossip.internal.node;
 
 import java.net.InetSocketAddress;
 
-import io.membership.gossip.internal.context.Refusals;
+import io.membership.gossip.internal.context.NodeContext;
+import io.membership.gossip.internal.sync.ArrivalListener;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.TransportHandler;
@@ -10,7 +11,7 @@ import io.membership.internal.wire.StreamCodec;
 import org.jspecify.annotations.Nullable;
 
 /** Entry point for all inbound packets and streams. Confined to the event loop. */
-public record Inbound(Refusals refusals, StreamCodec streamCodec, InboundPackets packets,
+public record Inbound(NodeContext context, ArrivalListener arrival, StreamCodec streamCodec, InboundPackets packets,
 		InboundRequests requests) implements TransportHandler {
 
 	@Override
@@ -41,7 +42,17 @@ public record Inbound(Refusals refusals, StreamCodec streamCodec, InboundPackets
 	@Override
 	public void onDropped(DropReason reason, @Nullable InetSocketAddress from) {
 		// Identify the peer by its host, because each connection has another source port.
-		this.refusals.recordDrop(reason, (from != null) ? from.getAddress().getHostAddress() : null);
+		this.context.refusals().recordDrop(reason, (from != null) ? from.getAddress().getHostAddress() : null);
+	}
+
+	@Override
+	public boolean isEstablished() {
+		return this.arrival.isEstablished();
+	}
+
+	@Override
+	public int application() {
+		return this.context.application();
 	}
 
 	@Override

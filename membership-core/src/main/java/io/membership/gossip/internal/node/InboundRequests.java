@@ -11,9 +11,11 @@ import io.membership.gossip.internal.delegate.DelegateDispatcher;
 import io.membership.gossip.internal.probe.PingResponder;
 import io.membership.gossip.internal.probe.SocketFailureDetector;
 import io.membership.gossip.internal.state.Reachability;
+import io.membership.gossip.internal.sync.ArrivalListener;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.RefusalTrailer;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler.FrameReply;
 import io.membership.internal.spi.ExtensionHandler;
@@ -57,6 +59,8 @@ final class InboundRequests {
 
 	private final Supplier<ExtensionHandler> extension;
 
+	private final ArrivalListener arrival;
+
 	private final MemoryBudget.Share memory;
 
 	/**
@@ -67,7 +71,7 @@ final class InboundRequests {
 
 	InboundRequests(NodeContext context, StreamCodec codec, PingResponder pingResponder, PushPull pushPull,
 			DelegateDispatcher delegateDispatcher, SocketFailureDetector socketFailureDetector,
-			Reachability reachability, Supplier<ExtensionHandler> extension) {
+			Reachability reachability, Supplier<ExtensionHandler> extension, ArrivalListener arrival) {
 		this.context = context;
 		this.codec = codec;
 		this.pingResponder = pingResponder;
@@ -76,6 +80,7 @@ final class InboundRequests {
 		this.socketFailureDetector = socketFailureDetector;
 		this.reachability = reachability;
 		this.extension = extension;
+		this.arrival = arrival;
 		this.memory = context.memory().share(MemoryBudget.Use.STREAMS);
 		this.codecExecutor = new LimitedExecutor(context.runtime().blockingExecutor(), CODEC_THREADS);
 	}
@@ -166,9 +171,12 @@ final class InboundRequests {
 		long size = (message instanceof Message.PushPull state)
 				? state.userState().length + (long) Long.BYTES * state.nodes().size() : 0;
 		this.memory.adjustUsed(size);
+		// Every reply has a trailer, because a peer that lacks this member's primary key
+		// takes any of them for a refusal.
+		int sender = this.arrival.isEstablished() ? this.context.application() : FrameRefusedException.SEARCHING;
 		runCodec(reply, () -> {
 			try {
-				byte[] frame = this.codec.encodeReply(message);
+				byte[] frame = RefusalTrailer.append(this.codec.encodeReply(message), sender);
 				this.context.runtime().execute(() -> {
 					this.memory.adjustUsed(-size);
 					this.context.metrics().addBytes(Direction.OUT, frame.length);
@@ -184,16 +192,19 @@ final class InboundRequests {
 
 	/**
 	 * Rejects a frame. As in memberlist, the response reveals a configuration error to
-	 * the peer, even if it is encrypted with a key that the peer does not have.
+	 * the peer, even if it is encrypted with a key that the peer does not have. Only an
+	 * established member responds, because a searching one may be the misconfigured side.
 	 */
 	private void rejectFrame(InetSocketAddress from, FrameRefusedException refusal, FrameReply reply) {
 		recordDrop(refusal.reason(), from);
-		if (refusal.reason() == WireDrop.NOT_ENCRYPTED || refusal.reason() == WireDrop.UNEXPECTED_ENCRYPTION
-				|| refusal.reason() == WireDrop.DECRYPTION_FAILED) {
+		boolean established = this.arrival.isEstablished();
+		if (established
+				&& (refusal.reason() == WireDrop.NOT_ENCRYPTED || refusal.reason() == WireDrop.UNEXPECTED_ENCRYPTION
+						|| refusal.reason() == WireDrop.DECRYPTION_FAILED)) {
 			sendReply(reply, new Message.ErrorReply(String.valueOf(refusal.getMessage())));
 		}
-		else if (refusal.reason() == WireDrop.LABEL_MISMATCH) {
-			reply.send(StreamCodec.encodeLabelRefusal());
+		else if (established && refusal.reason() == WireDrop.LABEL_MISMATCH) {
+			reply.send(RefusalTrailer.append(StreamCodec.encodeLabelRefusal(), this.context.application()));
 		}
 		else if (refusal.reason() == TransportDrop.BYTE_BUDGET) {
 			reply.abort();

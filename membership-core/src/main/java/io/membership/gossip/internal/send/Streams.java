@@ -11,13 +11,16 @@ import java.util.function.Consumer;
 
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
+import io.membership.gossip.internal.advice.RefusalAdvice;
 import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.RefusalTrailer;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.spi.LimitedExecutor;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.SafeText;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StreamCodec;
+import io.membership.internal.wire.WireDrop;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,10 +104,11 @@ public final class Streams {
 	}
 
 	private void exchange(InetSocketAddress to, byte[] frame, Duration timeout, ReplyHandler handler) {
-		this.transport.exchange(to, frame, timeout, new Callback(handler, handler::onFailure, (reply, release) -> {
-			this.metrics.addBytes(Direction.IN, reply.length);
-			decodeReplyAsync(reply, release, handler);
-		}));
+		this.transport.exchange(to, frame, timeout,
+				new Callback(handler, (cause) -> countAndFail(cause, handler), (reply, release) -> {
+					this.metrics.addBytes(Direction.IN, reply.length);
+					decodeReplyAsync(reply, release, handler);
+				}));
 	}
 
 	/** Sends a message that is not answered. */
@@ -157,31 +161,51 @@ public final class Streams {
 
 	/** Decodes a reply, and returns the task that passes the result to the handler. */
 	private Runnable decodeReply(byte[] frame, ReplyHandler handler) {
+		int application = RefusalTrailer.read(ByteBuffer.wrap(frame));
 		try {
 			Message reply = this.codec.decodeReply(frame);
-			return () -> deliverReply(reply, handler);
+			return () -> deliverReply(reply, application, handler);
 		}
 		catch (FrameRefusedException ex) {
 			this.metrics.increment(ex.reason());
-			return () -> handler.onFailure(ex);
+			return () -> handler.onFailure(ex.withApplication(application));
 		}
 		catch (RuntimeException | StackOverflowError | OutOfMemoryError ex) {
 			return () -> handler.onFailure(asIoException(ex));
 		}
 	}
 
-	private void deliverReply(Message reply, ReplyHandler handler) {
+	private void deliverReply(Message reply, int application, ReplyHandler handler) {
 		this.metrics.countReceivedMessage(reply.type());
 		if (reply instanceof Message.ErrorReply error) {
-			handler.onFailure(new IOException("the peer refused the request: " + SafeText.of(error.error())));
+			String text = "the peer refused the request: " + SafeText.of(error.error());
+			WireDrop mismatch = StreamCodec.mismatchOf(error);
+			countAndFail(
+					(mismatch != null) ? new FrameRefusedException(mismatch, text, application) : new IOException(text),
+					handler);
 		}
 		else {
 			handler.onReply(reply);
 		}
 	}
 
+	/** Counts a refusal on this side too, because the peer may not be monitored. */
+	private void countAndFail(IOException cause, ReplyHandler handler) {
+		if (cause instanceof FrameRefusedException refusal && RefusalAdvice.isMismatch(cause)) {
+			this.metrics.increment(refusal.reason());
+		}
+		handler.onFailure(cause);
+	}
+
 	private record Callback(@Nullable ReplyHandler handler, Consumer<IOException> onFailure,
 			BiConsumer<byte[], Runnable> onReply) implements Transport.ExchangeCallback {
+
+		@Override
+		public void onHandshaking() {
+			if (this.handler != null) {
+				this.handler.onHandshaking();
+			}
+		}
 
 		@Override
 		public boolean onConnected() {

@@ -108,7 +108,8 @@ public final class JoinEvidence {
 			record(address, this.context.isOwnApplication(refusal.application()) ? Kind.OWN_APPLICATION_REFUSES
 					: Kind.OTHER_APPLICATION_REFUSES, advice);
 		}
-		else if (cause instanceof StateMerger.VetoException) {
+		else if (cause instanceof StateMerger.VetoException || (cause instanceof FrameRefusedException refusal
+				&& refusal.application() == FrameRefusedException.SEARCHING)) {
 			onAnswered(address);
 		}
 		else if (Streams.isConnectionRefused(cause)) {
@@ -330,7 +331,7 @@ public final class JoinEvidence {
 
 		OTHER_APPLICATION_REFUSES,
 
-		/** It has sent its state, or the application has vetoed it. */
+		/** It has sent its state, even a vetoed one, or is still searching itself. */
 		ANSWERED;
 
 		boolean isRefusal() {

@@ -265,6 +265,9 @@ public final class Joiner {
 
 		private boolean connecting;
 
+		/** Whether the host has accepted the connection, even if TLS then stalls. */
+		private boolean accepted;
+
 		private boolean connected;
 
 		Exchange(InetSocketAddress address, Listener listener) {
@@ -275,6 +278,12 @@ public final class Joiner {
 		@Override
 		public void onConnecting() {
 			this.connecting = true;
+		}
+
+		@Override
+		public void onHandshaking() {
+			this.accepted = true;
+			Joiner.this.evidence.onConnected(this.address);
 		}
 
 		@Override
@@ -303,7 +312,7 @@ public final class Joiner {
 
 		@Override
 		public void onFailure(IOException cause) {
-			Joiner.this.evidence.onFailed(this.address, this.connected, cause);
+			Joiner.this.evidence.onFailed(this.address, this.accepted || this.connected, cause);
 			close();
 			onJoinFailed(this.address, cause, this.listener);
 		}

@@ -43,6 +43,10 @@ public final class PushPull {
 		default void onConnecting() {
 		}
 
+		/** Called when the other host has accepted the connection, and TLS begins. */
+		default void onHandshaking() {
+		}
+
 		/**
 		 * Called when the other node has accepted the connection, before it gets the
 		 * state.
@@ -220,6 +224,11 @@ public final class PushPull {
 		outcome.onConnecting();
 		this.streams.exchange(to, withoutUnreachableSelf(state), this.context.config().transport().tcpTimeout(),
 				new Streams.ReplyHandler() {
+
+					@Override
+					public void onHandshaking() {
+						outcome.onHandshaking();
+					}
 
 					@Override
 					public boolean onConnected() {

@@ -23,8 +23,8 @@ import io.membership.gossip.internal.state.AliveGate;
 import io.membership.gossip.internal.state.AliveValidator;
 import io.membership.gossip.internal.table.MemberTable;
 import io.membership.gossip.internal.table.NodeRecord;
+import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.spi.SafeText;
-import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.StatusCodes;
@@ -105,7 +105,8 @@ public final class StateMerger {
 				VersionRules.localVersions(this.context.config()));
 		if (problem != null) {
 			this.context.metrics().increment(WireDrop.VERSION_INVALID);
-			outcome.onFailure(new WireException(WireDrop.VERSION_INVALID, problem));
+			outcome.onFailure(new FrameRefusedException(WireDrop.VERSION_INVALID, problem,
+					remote.searching() ? FrameRefusedException.SEARCHING : remote.application()));
 			return;
 		}
 		Merge merge = new Merge(remote, source, join, outcome::onSuccess);

@@ -40,6 +40,13 @@ public interface Connection {
 	/** Receives the events of a connection, and closes it in the end. */
 	interface Listener {
 
+		/**
+		 * The peer's host has accepted a connection. Without TLS, this may follow
+		 * {@link #onConnected()} or be omitted.
+		 */
+		default void onAccepted() {
+		}
+
 		/** A connection that this member has opened is ready. */
 		default void onConnected() {
 		}

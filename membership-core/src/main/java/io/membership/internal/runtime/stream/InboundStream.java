@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import io.membership.Addresses;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
+import io.membership.internal.runtime.RefusalTrailer;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.spi.Cancellable;
@@ -122,8 +123,14 @@ final class InboundStream implements Connection.Listener, TransportHandler.Frame
 	/** Answers in plaintext, because a closed connection would not show the mismatch. */
 	private void refuseTls() {
 		this.state = State.HANDLING_REQUEST;
-		send("no TLS here\n".getBytes(StandardCharsets.US_ASCII));
 		this.engine.errors.reportDrop(TransportDrop.UNEXPECTED_ENCRYPTION, this.remoteAddress);
+		TransportHandler member = this.engine.handler();
+		if (member.isEstablished()) {
+			send(RefusalTrailer.append("no TLS here\n".getBytes(StandardCharsets.US_ASCII), member.application()));
+		}
+		else {
+			close();
+		}
 	}
 
 	private FrameBuffer getOrCreateBuffer() {

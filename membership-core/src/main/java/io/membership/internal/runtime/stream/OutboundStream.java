@@ -12,6 +12,7 @@ import java.util.Objects;
 import io.membership.Addresses;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.runtime.RefusalTrailer;
 import io.membership.internal.runtime.Transport.ExchangeCallback;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.spi.Cancellable;
@@ -72,6 +73,14 @@ final class OutboundStream implements Connection.Listener {
 	}
 
 	@Override
+	public void onAccepted() {
+		if (this.state == State.CONNECTING) {
+			this.state = State.HANDSHAKING;
+			this.engine.errors.runCatching(this.callback::onHandshaking);
+		}
+	}
+
+	@Override
 	public void onConnected() {
 		if (!notifyConnected()) {
 			failExchange(new IOException(
@@ -102,6 +111,7 @@ final class OutboundStream implements Connection.Listener {
 
 	@Override
 	public void onData(ByteBuffer data) {
+		int application = RefusalTrailer.read(data);
 		byte[] frame;
 		try {
 			if (this.callbackNotified || this.replyBuffer == null) {
@@ -113,7 +123,7 @@ final class OutboundStream implements Connection.Listener {
 			if (ex.reason() == TransportDrop.BYTE_BUDGET) {
 				this.engine.errors.reportDrop(ex.reason(), this.remoteAddress);
 			}
-			failExchange(ex);
+			failExchange(ex.withApplication(application));
 			return;
 		}
 		catch (Throwable ex) {
@@ -164,6 +174,7 @@ final class OutboundStream implements Connection.Listener {
 		failExchange(new SocketTimeoutException(Addresses.format(this.remoteAddress) + " did not respond within "
 				+ this.timeout.toMillis() + " ms: " + switch (this.state) {
 					case CONNECTING -> "not connected";
+					case HANDSHAKING -> "connected, but the TLS handshake did not finish";
 					case WRITING -> "connected, but the peer did not read the whole frame";
 					default -> (this.replyBuffer != null) ? "connected, but no complete reply arrived"
 							: "connected, but the peer did not read the frame";
@@ -214,7 +225,7 @@ final class OutboundStream implements Connection.Listener {
 
 	private enum State {
 
-		CONNECTING, WRITING, READING, KEPT_OPEN, ENDED
+		CONNECTING, HANDSHAKING, WRITING, READING, KEPT_OPEN, ENDED
 
 	}
 

@@ -186,6 +186,16 @@ final class AgentTransport implements Transport {
 		}
 
 		@Override
+		public boolean isEstablished() {
+			return this.member.isEstablished();
+		}
+
+		@Override
+		public int application() {
+			return this.member.application();
+		}
+
+		@Override
 		public FrameScanner requestScanner() {
 			return this.member.requestScanner();
 		}
