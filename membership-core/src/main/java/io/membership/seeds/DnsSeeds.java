@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,6 +15,11 @@ import java.util.regex.Pattern;
 
 import io.membership.Addresses;
 import io.membership.gossip.SeedProvider;
+import io.membership.internal.runtime.dns.DnsLookup;
+import io.membership.internal.runtime.dns.JndiDns;
+import io.membership.internal.runtime.dns.NameSearch;
+import io.membership.internal.runtime.dns.SearchDomains;
+import io.membership.internal.runtime.dns.SystemDns;
 import io.membership.internal.spi.DaemonThreads;
 import io.membership.internal.spi.SafeText;
 import io.membership.seeds.internal.Lookups;
@@ -27,7 +30,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds members by DNS, with a new lookup at each attempt: all A and AAAA records of a
  * name, such as a headless service, or the hosts and ports of its SRV records. The JVM's
- * address cache applies unless name servers are configured.
+ * address cache does not apply. A name that does not exist yields no seeds, and a name
+ * server that fails causes an exception.
+ * <p>
+ * Unless name servers are configured, the system's resolver is also asked for addresses.
+ * It is the only source on Windows and without the module {@code jdk.naming.dns}, where a
+ * failure therefore looks like a name that does not exist.
  *
  * @since 0.1.0
  */
@@ -41,8 +49,6 @@ public final class DnsSeeds implements SeedProvider {
 	private static final int MAX_CONCURRENT_LOOKUPS = 64;
 
 	private static final Duration LOOKUP_TIMEOUT = Duration.ofMinutes(1);
-
-	static final Pattern DNS_NAME_PATTERN = Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?");
 
 	private static final Pattern NAME_SERVER_PATTERN = Pattern
 		.compile("[A-Za-z0-9][A-Za-z0-9.-]*(:\\d{1,5})?|\\[[0-9A-Fa-f:.]+](:\\d{1,5})?");
@@ -60,7 +66,7 @@ public final class DnsSeeds implements SeedProvider {
 	private final AtomicBoolean warnedAboutNoRecords = new AtomicBoolean();
 
 	DnsSeeds(String name, int port, boolean useSrvRecords, DnsLookup lookup, Supplier<SearchDomains> searchDomains) {
-		if (!DNS_NAME_PATTERN.matcher(name).matches()) {
+		if (!DnsLookup.NAME_PATTERN.matcher(name).matches()) {
 			throw new IllegalArgumentException(
 					"'" + SafeText.of(name) + "' is not a valid DNS name; use one such as members.example.org");
 		}
@@ -83,10 +89,10 @@ public final class DnsSeeds implements SeedProvider {
 	 * @throws IllegalArgumentException if the name, the port or a server is invalid
 	 */
 	public static DnsSeeds ofAddresses(String name, int port, List<String> servers) {
-		// If no name servers are configured, the system's resolver is used, which applies
-		// the search domains itself.
+		// If no name servers are configured, the lookup applies the search domains
+		// itself.
 		return new DnsSeeds(name, port, false, createLookup(servers),
-				servers.isEmpty() ? () -> SearchDomains.parse("") : SearchDomains::fromResolvConf);
+				servers.isEmpty() ? () -> SearchDomains.parse("") : searchDomainsFor(servers));
 	}
 
 	/**
@@ -104,60 +110,31 @@ public final class DnsSeeds implements SeedProvider {
 			throw new IllegalArgumentException(
 					"SRV records contain the port; use " + SafeText.of(plain.substring(0, plain.indexOf(':'))));
 		}
-		return new DnsSeeds(plain, 0, true, createLookup(servers), SearchDomains::fromResolvConf);
+		return new DnsSeeds(plain, 0, true, createLookup(servers), searchDomainsFor(servers));
 	}
 
 	@Override
 	public List<String> seeds() throws IOException {
-		Set<String> names = candidateNames();
-		IOException failure = null;
-		for (String candidate : names) {
-			try {
-				List<String> seeds = this.useSrvRecords ? resolveSrvSeeds(candidate)
-						: resolveAddresses(candidate, this.port);
-				if (!seeds.isEmpty()) {
-					this.warnedAboutNoRecords.set(false);
-					return seeds;
-				}
-			}
-			catch (IOException ex) {
-				// Try the remaining names. A server may refuse a name outside its zones,
-				// but answer for one with another search domain.
-				failure = (failure != null) ? failure : ex;
-			}
-		}
-		if (failure != null) {
-			throw failure;
-		}
-		if (!this.warnedAboutNoRecords.getAndSet(true)) {
-			logger.warn("DNS has no {}, so this name yields no seeds. Tried {}", description(),
-					SafeText.of(String.join(", ", names)));
-		}
-		return List.of();
-	}
-
-	/**
-	 * Returns the names in the same order at each attempt, so that one timeout does not
-	 * make a fallback permanent.
-	 */
-	private Set<String> candidateNames() {
-		SearchDomains domains = this.searchDomains.get();
-		Set<String> names = new LinkedHashSet<>();
 		// Try the prefixed name first, because Kubernetes answers the plain name with all
 		// ports of a service, not only the gossip port.
-		if (this.useSrvRecords && !this.name.startsWith("_")) {
-			names.addAll(domains.expand(SERVICE_PREFIX + this.name));
+		boolean prefixed = this.useSrvRecords && !this.name.startsWith("_");
+		NameSearch search = new NameSearch(this.searchDomains.get(),
+				prefixed ? List.of(SERVICE_PREFIX + this.name, this.name) : List.of(this.name));
+		List<String> seeds = this.useSrvRecords ? resolveTargets(search.find(this.lookup::resolveServices))
+				: search.find((candidate) -> resolveAddresses(candidate, this.port));
+		if (!this.warnedAboutNoRecords.getAndSet(seeds.isEmpty()) && seeds.isEmpty()) {
+			logger.warn("DNS has no {}, so this name yields no seeds. Tried {}", description(),
+					SafeText.of(String.join(", ", search.candidates())));
 		}
-		names.addAll(domains.expand(this.name));
-		return names;
+		return seeds;
 	}
 
 	private List<String> resolveAddresses(String host, int hostPort) throws IOException {
 		return this.lookup.resolveAddresses(host).stream().map((address) -> formatSeed(address, hostPort)).toList();
 	}
 
-	private List<String> resolveSrvSeeds(String candidate) throws IOException {
-		List<DnsLookup.Service> services = new ArrayList<>(this.lookup.resolveServices(candidate));
+	private List<String> resolveTargets(List<DnsLookup.Service> targets) throws IOException {
+		List<DnsLookup.Service> services = new ArrayList<>(targets);
 		services.sort(Comparator.comparingInt(DnsLookup.Service::priority));
 		AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
 		ExecutorService threads = Executors.newFixedThreadPool(MAX_CONCURRENT_LOOKUPS,
@@ -168,17 +145,18 @@ public final class DnsSeeds implements SeedProvider {
 				.toList();
 			Lookups.await(lookups, LOOKUP_TIMEOUT);
 			List<String> seeds = lookups.stream().flatMap((each) -> each.getNow(List.of()).stream()).toList();
-			IOException cause = failure.get();
+			IOException cause = lookups.stream().allMatch(CompletableFuture::isDone) ? failure.get()
+					: new IOException("no answer in time");
 			if (seeds.isEmpty() && cause != null) {
 				throw new IOException(
-						"No host of the service " + candidate + " has an address: " + SafeText.of(cause.getMessage()),
+						"No host of the service " + this.name + " has an address: " + SafeText.of(cause.getMessage()),
 						cause);
 			}
 			return seeds;
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			throw new IOException("The lookup of " + candidate + " was interrupted", ex);
+			throw new IOException("The lookup of " + this.name + " was interrupted", ex);
 		}
 		finally {
 			threads.shutdownNow();
@@ -210,7 +188,13 @@ public final class DnsSeeds implements SeedProvider {
 						"'" + SafeText.of(server) + "' is not a valid name server; use host, host:port or [v6]:port");
 			}
 		}
-		return new JndiDns(servers);
+		JndiDns client = new JndiDns(servers);
+		return servers.isEmpty() ? new SystemLookup(new SystemDns(), client) : client;
+	}
+
+	private static Supplier<SearchDomains> searchDomainsFor(List<String> servers) {
+		return servers.isEmpty() ? SearchDomains::fromResolvConf
+				: () -> SearchDomains.fromResolvConf().withoutNameServers();
 	}
 
 	private static String formatSeed(String address, int port) {
@@ -218,6 +202,20 @@ public final class DnsSeeds implements SeedProvider {
 			return address;
 		}
 		return Addresses.format(address, port);
+	}
+
+	private record SystemLookup(SystemDns addresses, JndiDns services) implements DnsLookup {
+
+		@Override
+		public List<String> resolveAddresses(String host) throws IOException {
+			return this.addresses.resolveAddresses(host);
+		}
+
+		@Override
+		public List<Service> resolveServices(String name) throws IOException {
+			return this.services.resolveServices(name);
+		}
+
 	}
 
 }

@@ -4,12 +4,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
 import io.membership.gossip.SeedProvider;
 import io.membership.internal.FileProblem;
+import io.membership.internal.runtime.dns.InconclusiveLookupException;
 
 /**
  * Reads members to join from a text file, separated by line breaks or commas. Text after
@@ -53,7 +55,10 @@ public final class FileSeeds implements SeedProvider {
 			return SEPARATOR.splitAsStream(text).map(String::strip).filter((seed) -> !seed.isEmpty()).toList();
 		}
 		catch (IOException ex) {
-			throw new IOException("The seeds file " + this.file + " cannot be read: " + FileProblem.of(ex), ex);
+			IOException failure = new IOException(
+					"The seeds file " + this.file + " cannot be read: " + FileProblem.of(ex), ex);
+			// The file may be written only after the first member has started.
+			throw (ex instanceof NoSuchFileException) ? new InconclusiveLookupException(failure) : failure;
 		}
 	}
 

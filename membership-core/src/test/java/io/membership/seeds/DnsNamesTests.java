@@ -16,6 +16,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
+import io.membership.internal.runtime.dns.DnsLookup;
+import io.membership.internal.runtime.dns.JndiDns;
+import io.membership.internal.runtime.dns.SearchDomains;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

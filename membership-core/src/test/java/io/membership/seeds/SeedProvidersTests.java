@@ -6,6 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
+import io.membership.internal.runtime.dns.DnsLookup;
+import io.membership.internal.runtime.dns.InconclusiveLookupException;
+import io.membership.internal.runtime.dns.SearchDomains;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +29,7 @@ class SeedProvidersTests {
 	void aFileHasOneAddressPerLineAndMayHaveComments() throws IOException {
 		Path file = this.folder.resolve("seeds");
 		FileSeeds seeds = new FileSeeds(file);
-		assertThatExceptionOfType(IOException.class).isThrownBy(seeds::seeds)
+		assertThatExceptionOfType(InconclusiveLookupException.class).isThrownBy(seeds::seeds)
 			.withMessageContainingAll(file.toString(), "it does not exist");
 		Files.writeString(file,
 				"# the old ones\n10.0.0.1:7946\n\n  host  # not its port\r\n#[fd00::1]:1\n[fd00::2]:7946");
@@ -130,7 +133,7 @@ class SeedProvidersTests {
 			dns.refusing(1).service("_gossip._tcp.members.test", 10, 7001, "members.test");
 			assertThatExceptionOfType(IOException.class)
 				.isThrownBy(() -> DnsSeeds.ofServices("members.test", dns.servers()).seeds())
-				.withMessageContaining("No host of the service _gossip._tcp.members.test has an address")
+				.withMessageContaining("No host of the service members.test has an address")
 				.withMessageContaining("A records of members.test");
 		}
 	}

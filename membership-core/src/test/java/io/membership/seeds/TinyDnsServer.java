@@ -9,6 +9,8 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A name server on loopback that knows what a test tells it. */
@@ -20,6 +22,8 @@ final class TinyDnsServer implements AutoCloseable {
 	private final DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
 
 	private final List<Entry> entries = new CopyOnWriteArrayList<>();
+
+	private final Map<String, Integer> errorsBySuffix = new ConcurrentHashMap<>();
 
 	private volatile boolean failing;
 
@@ -63,6 +67,12 @@ final class TinyDnsServer implements AutoCloseable {
 	/** Answers no question for records of a type. */
 	TinyDnsServer dropping(int type) {
 		this.dropped = type;
+		return this;
+	}
+
+	/** Replies with an error code for the names that have a suffix. */
+	TinyDnsServer replying(int code, String suffix) {
+		this.errorsBySuffix.put(suffix, code);
 		return this;
 	}
 
@@ -112,7 +122,12 @@ final class TinyDnsServer implements AutoCloseable {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		DataOutputStream out = new DataOutputStream(bytes);
 		out.write(question, 0, 2);
-		out.writeShort(0x8180 | ((type == this.refused) ? 5 : this.failing ? 2 : known ? 0 : 3));
+		out.writeShort(0x8180 | this.errorsBySuffix.keySet()
+			.stream()
+			.filter(name::endsWith)
+			.findAny()
+			.map(this.errorsBySuffix::get)
+			.orElse((type == this.refused) ? 5 : this.failing ? 2 : known ? 0 : 3));
 		out.writeShort(1);
 		out.writeShort(this.failing ? 0 : answers.size());
 		out.writeInt(0);

@@ -1,11 +1,11 @@
 package io.membership.internal.spi;
 
 import java.io.IOException;
-import java.net.InetAddress;
 
 import io.membership.internal.runtime.HostResolver;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.internal.runtime.dns.SystemDns;
 
 /**
  * Creates bound transports, one for each member. Thread-safe.
@@ -34,7 +34,7 @@ public interface TransportFactory {
 	 * @return the resolver of the network that the transports use
 	 */
 	default HostResolver newHostResolver() {
-		return InetAddress::getAllByName;
+		return new SystemDns();
 	}
 
 	/**

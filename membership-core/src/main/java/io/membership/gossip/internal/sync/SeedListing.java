@@ -11,11 +11,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import io.membership.gossip.internal.InconclusiveLookupException;
 import io.membership.gossip.internal.JoinAddress;
 import io.membership.gossip.internal.address.LocalAddress;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.sync.SeedResolver.Lookup;
+import io.membership.internal.runtime.dns.InconclusiveLookupException;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,9 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -64,13 +66,15 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 	/** The finding that another member has this one's address, or else empty. */
 	private volatile List<Diagnosis.Provider> sharedAddress = List.of();
 
+	private volatile Map<String, Boolean> expiredByAddress = Map.of();
+
 	private @Nullable Announcement announcement;
 
 	/**
 	 * A read that has timed out. The next lookup waits for it instead of queuing another
 	 * one behind it.
 	 */
-	private volatile @Nullable Future<List<String>> pendingRead;
+	private volatile @Nullable Future<Map<String, Boolean>> pendingRead;
 
 	/**
 	 * Creates the provider, without accessing the database.
@@ -96,11 +100,13 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 
 	@Override
 	public List<String> seeds() throws Exception {
-		Future<List<String>> pending = this.pendingRead;
-		Future<List<String>> read = (pending != null) ? pending : this.worker.submit(this.table::readAddresses);
+		Future<Map<String, Boolean>> pending = this.pendingRead;
+		Future<Map<String, Boolean>> read = (pending != null) ? pending : this.worker.submit(this.table::readRows);
 		this.pendingRead = null;
 		try {
-			return read.get(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+			Map<String, Boolean> rows = read.get(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+			this.expiredByAddress = rows;
+			return new ArrayList<>(rows.keySet());
 		}
 		catch (TimeoutException ex) {
 			this.pendingRead = read;
@@ -109,6 +115,12 @@ public final class JdbcSeeds implements AnnouncingSeedProvider {
 		catch (ExecutionException ex) {
 			throw (ex.getCause() instanceof Exception cause) ? cause : ex;
 		}
+	}
+
+	/** While this member cannot write its row, the others probably cannot either. */
+	@Override
+	public boolean isExpired(String seed) {
+		return !this.lastWriteFailed && this.expiredByAddress.getOrDefault(seed, false);
 	}
 
 	@Override

@@ -8,10 +8,11 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.Calendar;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TimeZone;
 import java.util.function.Supplier;
 
@@ -38,18 +39,21 @@ record SeedTable(Supplier<DataSource> dataSource, SeedSchema schema, String clus
 	private static final int QUERY_TIMEOUT_SECONDS = 10;
 
 	/**
-	 * Returns the addresses, the most recent first. Includes expired ones, because live
-	 * members cannot refresh their rows while the database is read-only.
+	 * Returns the addresses, the most recent first, and whether each has expired.
+	 * Includes expired ones, because live members cannot refresh their rows while the
+	 * database is read-only.
 	 */
-	List<String> readAddresses() throws SQLException {
+	Map<String, Boolean> readRows() throws SQLException {
 		return withConnection((connection) -> {
-			List<String> addresses = new ArrayList<>();
+			long now = databaseTimeMillis(connection);
+			Map<String, Boolean> addresses = new LinkedHashMap<>();
 			try (PreparedStatement select = prepareStatement(connection,
-					"SELECT ADDRESS FROM %T WHERE CLUSTER_NAME = ? ORDER BY EXPIRY_TIME DESC", this.clusterName)) {
+					"SELECT ADDRESS, EXPIRY_TIME FROM %T WHERE CLUSTER_NAME = ? ORDER BY EXPIRY_TIME DESC",
+					this.clusterName)) {
 				select.setMaxRows(MAX_ROWS);
 				try (ResultSet rows = select.executeQuery()) {
 					while (rows.next()) {
-						addresses.add(rows.getString(1));
+						addresses.put(rows.getString(1), rows.getLong(2) <= now);
 					}
 				}
 			}

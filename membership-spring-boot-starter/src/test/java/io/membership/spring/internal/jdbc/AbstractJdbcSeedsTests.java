@@ -142,8 +142,10 @@ abstract class AbstractJdbcSeedsTests {
 			tables.get(1).refreshRow("b", "10.0.0.2:1", Duration.ofMinutes(30));
 			this.sql.update("INSERT INTO MEMBERSHIP_SEEDS VALUES ('orders', '10.0.0.3:1', 'expired', 1)");
 			for (SeedTable table : tables) {
-				assertThat(table.readAddresses()).containsExactlyInAnyOrder("10.0.0.1:1", "10.0.0.2:1", "10.0.0.3:1")
+				assertThat(table.readRows().keySet())
+					.containsExactlyInAnyOrder("10.0.0.1:1", "10.0.0.2:1", "10.0.0.3:1")
 					.endsWith("10.0.0.3:1");
+				assertThat(table.readRows().values()).containsExactly(false, false, true);
 			}
 		}
 	}
@@ -177,7 +179,21 @@ abstract class AbstractJdbcSeedsTests {
 	void aRecentlyExpiredRowIsKept() throws Exception {
 		SeedTable table = new SeedTable(() -> this.pool, SCHEMA, "orders");
 		table.refreshRow("a", "10.0.0.1:1", Duration.ofMinutes(-30));
-		assertThat(table.readAddresses()).containsExactly("10.0.0.1:1");
+		assertThat(table.readRows().keySet()).containsExactly("10.0.0.1:1");
+	}
+
+	@Test
+	void anExpiredRowIsReportedAsSuchUnlessThisMemberCannotWriteEither() throws Exception {
+		SeedTable table = new SeedTable(() -> this.pool, SCHEMA, "orders");
+		table.refreshRow("crashed", "10.0.0.1:1", Duration.ofMinutes(-30));
+		table.refreshRow("live", "10.0.0.2:1", Duration.ofMinutes(30));
+		try (JdbcSeeds seeds = new JdbcSeeds(() -> this.pool, SCHEMA, "orders", Duration.ofMinutes(30))) {
+			seeds.announce("a", new InetSocketAddress("10.0.0.3", 1));
+			assertThat(seeds.seeds()).hasSize(3).filteredOn(seeds::isExpired).containsExactly("10.0.0.1:1");
+			this.sql.execute("ALTER TABLE MEMBERSHIP_SEEDS ADD CONSTRAINT NO_B CHECK (MEMBER_NAME <> 'b')");
+			seeds.announce("b", new InetSocketAddress("10.0.0.4", 1));
+			assertThat(seeds.seeds()).contains("10.0.0.1:1").noneMatch(seeds::isExpired);
+		}
 	}
 
 	@Test

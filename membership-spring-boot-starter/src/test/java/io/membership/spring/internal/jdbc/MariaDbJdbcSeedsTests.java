@@ -53,9 +53,9 @@ class MariaDbJdbcSeedsTests extends AbstractJdbcSeedsTests {
 		SeedTable table = new SeedTable(() -> this.pool, SCHEMA, "orders");
 		table.refreshRow("crashed", "10.0.0.1:1", Duration.ofHours(-2));
 		table.refreshRow("a", "10.0.0.2:1", Duration.ofMinutes(30));
-		assertThat(table.readAddresses()).containsExactly("10.0.0.2:1");
+		assertThat(table.readRows().keySet()).containsExactly("10.0.0.2:1");
 		table.deleteRow("a", "10.0.0.2:1");
-		assertThat(table.readAddresses()).isEmpty();
+		assertThat(table.readRows().keySet()).isEmpty();
 	}
 
 }

@@ -60,9 +60,10 @@ class ReleasedFormatTests {
 			.build();
 		try {
 			SeedTable table = new SeedTable(() -> database, AbstractJdbcSeedsTests.SCHEMA, "shop");
-			assertThat(table.readAddresses()).containsExactly("127.0.0.1:17003", "127.0.0.1:17002", "127.0.0.1:17001");
+			assertThat(table.readRows().keySet()).containsExactly("127.0.0.1:17003", "127.0.0.1:17002",
+					"127.0.0.1:17001");
 			table.refreshRow("orders-4", "127.0.0.1:17004", Duration.ofMinutes(1));
-			assertThat(table.readAddresses()).contains("127.0.0.1:17004");
+			assertThat(table.readRows().keySet()).contains("127.0.0.1:17004");
 		}
 		finally {
 			database.shutdown();

@@ -33,7 +33,7 @@ class SeedTableTests {
 					"orders");
 			table.refreshRow("crashed", "10.0.0.2:1", Duration.ofHours(-2));
 			table.refreshRow("a", "10.0.0.1:1", Duration.ofMinutes(30));
-			assertThat(table.readAddresses()).containsExactly("10.0.0.1:1");
+			assertThat(table.readRows().keySet()).containsExactly("10.0.0.1:1");
 		}
 	}
 
@@ -42,7 +42,7 @@ class SeedTableTests {
 	@CsvSource({ "S0002, 3906", "S0004, 9002", "S0001, 10928", "42000, 3906", "42000, 40501" })
 	void aReadOnlyFullOrBusySqlServerDoesNotMakeTheTableUnusable(String state, int code) {
 		SQLException failure = new SQLException("Try again", state, code);
-		assertThatExceptionOfType(SQLException.class).isThrownBy(failingSqlServer(failure, false)::readAddresses)
+		assertThatExceptionOfType(SQLException.class).isThrownBy(failingSqlServer(failure, false)::readRows)
 			.isSameAs(failure);
 	}
 
@@ -50,7 +50,7 @@ class SeedTableTests {
 	@CsvSource({ "S0001, 207", "S0002, 208", "S0005, 229", "S0001, 230", "42S02, 208", "42000, 229" })
 	void aMissingColumnTableOrPrivilegeInSqlServerMakesTheTableUnusable(String state, int code) {
 		assertThatExceptionOfType(SQLException.class)
-			.isThrownBy(failingSqlServer(new SQLException("No", state, code), false)::readAddresses)
+			.isThrownBy(failingSqlServer(new SQLException("No", state, code), false)::readRows)
 			.extracting(SQLException::getSQLState)
 			.isEqualTo(SeedTable.UNUSABLE_TABLE_SQL_STATE);
 	}
@@ -59,7 +59,7 @@ class SeedTableTests {
 	@ValueSource(booleans = { false, true })
 	void theAdviceNamesAScriptThatExists(boolean initialize) {
 		assertThatExceptionOfType(SQLException.class)
-			.isThrownBy(failingSqlServer(new SQLException("No", "S0002", 208), initialize)::readAddresses)
+			.isThrownBy(failingSqlServer(new SQLException("No", "S0002", 208), initialize)::readRows)
 			.withMessageContainingAll("schema-h2.sql", "no script for sqlserver")
 			.withMessageNotContainingAny("schema-sqlserver.sql", "initialize-schema");
 	}

@@ -1,7 +1,6 @@
-package io.membership.seeds;
+package io.membership.internal.runtime.dns;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Hashtable;
 import java.util.List;
@@ -12,9 +11,12 @@ import java.util.stream.Collectors;
 
 import javax.naming.CompositeName;
 import javax.naming.Context;
+import javax.naming.InvalidNameException;
 import javax.naming.NameNotFoundException;
 import javax.naming.NamingEnumeration;
 import javax.naming.NamingException;
+import javax.naming.OperationNotSupportedException;
+import javax.naming.ServiceUnavailableException;
 import javax.naming.directory.Attribute;
 import javax.naming.directory.DirContext;
 import javax.naming.spi.NamingManager;
@@ -26,11 +28,10 @@ import org.slf4j.event.Level;
 
 /**
  * Uses the JDK's DNS client, which also supports SRV records. Attributes are read as text
- * and never loaded as objects. If name servers are configured, only those are queried;
- * otherwise addresses come from the system resolver, so that the hosts file and search
- * domains apply.
+ * and never loaded as objects. It has no cache, and applies neither the hosts file nor
+ * the search domains.
  */
-final class JndiDns implements DnsLookup {
+public final class JndiDns implements DnsLookup {
 
 	/** The timeout of the first query to each server. JNDI doubles it for the retry. */
 	private static final String TIMEOUT_MILLIS = "1000";
@@ -41,7 +42,7 @@ final class JndiDns implements DnsLookup {
 	 * Priority, weight, port and target. The target "." means that there is no service.
 	 */
 	private static final Pattern SRV_RECORD_PATTERN = Pattern
-		.compile("(\\d{1,5}) \\d{1,5} (\\d{1,5}) (\\.|" + DnsSeeds.DNS_NAME_PATTERN.pattern() + ")");
+		.compile("(\\d{1,5}) \\d{1,5} (\\d{1,5}) (\\.|" + NAME_PATTERN.pattern() + ")");
 
 	private static final Logger logger = LoggerFactory.getLogger(JndiDns.class);
 
@@ -51,35 +52,48 @@ final class JndiDns implements DnsLookup {
 
 	private final AtomicBoolean invalidRecordsLogged = new AtomicBoolean();
 
-	JndiDns(List<String> servers) {
+	/**
+	 * Creates a client.
+	 * @param servers the name servers; empty for the system's
+	 */
+	public JndiDns(List<String> servers) {
 		this.servers = List.copyOf(servers);
 	}
 
+	/** Returns whether this runtime has the DNS provider. Sends nothing. */
+	static boolean isAvailable() {
+		try {
+			open(List.of("127.0.0.1")).close();
+			return true;
+		}
+		catch (NamingException ex) {
+			return false;
+		}
+	}
+
+	/**
+	 * Some servers refuse or ignore one record type, but answer for the other. A failed
+	 * AAAA query is so common that any answer to the A query outweighs it.
+	 */
 	@Override
 	public List<String> resolveAddresses(String host) throws IOException {
+		PendingLookup<String> ipv6 = new PendingLookup<>(() -> queryRecords(host, "AAAA"));
 		List<String> addresses = new ArrayList<>();
-		if (this.servers.isEmpty()) {
-			for (InetAddress address : InetAddress.getAllByName(host)) {
-				addresses.add(address.getHostAddress());
-			}
-			return addresses;
+		try {
+			addresses.addAll(queryRecords(host, "A"));
 		}
-		IOException failure = null;
-		for (String type : List.of("A", "AAAA")) {
-			try {
-				addresses.addAll(queryRecords(host, type));
+		catch (IOException ex) {
+			ipv6.awaitEnd();
+			if (!ipv6.hasFoundRecords()) {
+				throw ex;
 			}
-			catch (IOException ex) {
-				// Some servers refuse or ignore one record type, but answer for the
-				// other.
-				failure = (failure != null) ? failure : ex;
-			}
+			logPartialFailure(host, ipv6.records(), ex);
 		}
-		if (failure != null) {
-			if (addresses.isEmpty()) {
-				throw failure;
-			}
-			logPartialFailure(host, addresses, failure);
+		try {
+			addresses.addAll(ipv6.records());
+		}
+		catch (IOException ex) {
+			logPartialFailure(host, addresses, ex);
 		}
 		return addresses;
 	}
@@ -119,17 +133,11 @@ final class JndiDns implements DnsLookup {
 	 * because {@code InitialDirContext} lets a name such as ldap://host/ select another
 	 * provider and server.
 	 */
-	@SuppressWarnings({ "BanJNDI", "JdkObsolete" })
+	@SuppressWarnings("BanJNDI")
 	private List<String> queryRecords(String name, String type) throws IOException {
-		Hashtable<String, String> settings = new Hashtable<>();
-		settings.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
-		settings.put(Context.PROVIDER_URL, this.servers.isEmpty() ? "dns:"
-				: this.servers.stream().map((server) -> "dns://" + server).collect(Collectors.joining(" ")));
-		settings.put("com.sun.jndi.dns.timeout.initial", TIMEOUT_MILLIS);
-		settings.put("com.sun.jndi.dns.timeout.retries", MAX_ATTEMPTS);
 		List<String> records = new ArrayList<>();
 		try {
-			DirContext dns = (DirContext) NamingManager.getInitialContext(settings);
+			DirContext dns = open(this.servers);
 			try {
 				// JNDI would split a string at each slash, and look for a provider of the
 				// rest.
@@ -146,13 +154,27 @@ final class JndiDns implements DnsLookup {
 				dns.close();
 			}
 		}
-		catch (NameNotFoundException ex) {
+		catch (NameNotFoundException | InvalidNameException ex) {
 			return List.of();
 		}
 		catch (NamingException ex) {
-			throw new IOException(type + " records of " + name + ": " + SafeText.of(ex.toString()), ex);
+			String message = type + " records of " + name + ": " + SafeText.of(ex.toString());
+			boolean refusal = ex instanceof OperationNotSupportedException;
+			throw (refusal || ex instanceof ServiceUnavailableException) ? new ErrorReplyException(message, refusal, ex)
+					: new IOException(message, ex);
 		}
 		return records;
+	}
+
+	@SuppressWarnings({ "BanJNDI", "JdkObsolete" })
+	private static DirContext open(List<String> servers) throws NamingException {
+		Hashtable<String, String> settings = new Hashtable<>();
+		settings.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
+		settings.put(Context.PROVIDER_URL, servers.isEmpty() ? "dns:"
+				: servers.stream().map((server) -> "dns://" + server).collect(Collectors.joining(" ")));
+		settings.put("com.sun.jndi.dns.timeout.initial", TIMEOUT_MILLIS);
+		settings.put("com.sun.jndi.dns.timeout.retries", MAX_ATTEMPTS);
+		return (DirContext) NamingManager.getInitialContext(settings);
 	}
 
 }

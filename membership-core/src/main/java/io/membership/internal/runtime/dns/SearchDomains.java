@@ -1,4 +1,4 @@
-package io.membership.seeds;
+package io.membership.internal.runtime.dns;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,13 +14,14 @@ import java.util.stream.Stream;
  * @param domains the domains to append to a relative name
  * @param ndots a name with at least this many dots is tried unchanged before the domains
  * are appended
+ * @param nameServers the addresses of the system's name servers
  */
-record SearchDomains(List<String> domains, int ndots) {
+public record SearchDomains(List<String> domains, int ndots, List<String> nameServers) {
 
-	static final Path HOSTS_FILE = Path.of(System.getProperty("jdk.net.hosts.file", "/etc/hosts"));
+	public static final Path HOSTS_FILE = Path.of(System.getProperty("jdk.net.hosts.file", "/etc/hosts"));
 
 	/** Reads the system's list, which is empty where there is no such file. */
-	static SearchDomains fromResolvConf() {
+	public static SearchDomains fromResolvConf() {
 		return parse(readOrEmpty(Path.of("/etc/resolv.conf")));
 	}
 
@@ -33,13 +34,17 @@ record SearchDomains(List<String> domains, int ndots) {
 		}
 	}
 
-	static SearchDomains parse(String text) {
+	public static SearchDomains parse(String text) {
 		List<String> domains = List.of();
 		int ndots = 1;
+		List<String> nameServers = new ArrayList<>();
 		for (String line : text.lines().toList()) {
 			List<String> words = List.of(line.replaceFirst("[#;].*", "").strip().split("\\s+", -1));
 			if (words.get(0).equals("search") || words.get(0).equals("domain")) {
 				domains = words.stream().skip(1).filter((domain) -> !domain.equals(".")).toList();
+			}
+			if (words.get(0).equals("nameserver") && words.size() > 1) {
+				nameServers.add(words.get(1));
 			}
 			for (String word : words) {
 				if (word.matches("ndots:\\d{1,2}")) {
@@ -47,11 +52,16 @@ record SearchDomains(List<String> domains, int ndots) {
 				}
 			}
 		}
-		return new SearchDomains(domains, ndots);
+		return new SearchDomains(domains, ndots, List.copyOf(nameServers));
+	}
+
+	/** Returns the same list for use with other name servers than the system's. */
+	public SearchDomains withoutNameServers() {
+		return new SearchDomains(this.domains, this.ndots, List.of());
 	}
 
 	/** Returns the names to query, in the order of the system's resolver. */
-	List<String> expand(String name) {
+	public List<String> expand(String name) {
 		if (name.endsWith(".")) {
 			return List.of(name);
 		}
@@ -67,12 +77,13 @@ record SearchDomains(List<String> domains, int ndots) {
 	 * domain cannot answer for it. A name in the hosts file stays as it is, because it
 	 * would no longer match there.
 	 */
-	String bypass(String host, Path hostsFile) {
-		if (this.domains.isEmpty() || !host.contains(".")) {
-			return host;
-		}
-		String[] listed = readOrEmpty(hostsFile).replaceAll("#.*", "").split("\\s+", -1);
-		return Stream.of(listed).anyMatch(host::equalsIgnoreCase) ? host : host + ".";
+	public String bypass(String host, Path hostsFile) {
+		return (this.domains.isEmpty() || !host.contains(".") || isListed(host, hostsFile)) ? host : host + ".";
+	}
+
+	static boolean isListed(String host, Path hostsFile) {
+		return Stream.of(readOrEmpty(hostsFile).replaceAll("#.*", "").split("\\s+", -1))
+			.anyMatch(host::equalsIgnoreCase);
 	}
 
 }

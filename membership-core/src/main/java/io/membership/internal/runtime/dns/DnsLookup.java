@@ -1,10 +1,14 @@
-package io.membership.seeds;
+package io.membership.internal.runtime.dns;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Queries a name server; all calls block. */
-interface DnsLookup {
+public interface DnsLookup {
+
+	/** The names that may be asked for. */
+	Pattern NAME_PATTERN = Pattern.compile("[A-Za-z0-9_]([A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?");
 
 	/**
 	 * A host that offers a service.
@@ -16,7 +20,7 @@ interface DnsLookup {
 	record Service(String host, int port, int priority) {
 	}
 
-	/** Addresses of a host, as literals. */
+	/** Returns the addresses of a host as literals; none if the name does not exist. */
 	List<String> resolveAddresses(String host) throws IOException;
 
 	/** Returns the hosts and ports of a service. */
