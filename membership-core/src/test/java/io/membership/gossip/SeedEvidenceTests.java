@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.membership.Addresses;
+import io.membership.Keyring;
 import io.membership.internal.spi.AnnouncingSeedProvider;
 import io.membership.internal.spi.ArrivalSteps;
 import io.membership.internal.spi.InternalMemberlist;
@@ -49,6 +50,31 @@ class SeedEvidenceTests {
 		advance(10);
 		assertThat(bus).isCompletedExceptionally();
 		assertThat(failure(member)).contains("membership.cluster-name");
+	}
+
+	/**
+	 * The old member connects first, and the new one can read its state in both cases.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "false, REFUSED", "true, FOUND" })
+	void aStateThatOnlyOneSideCanReadAdmitsNobody(boolean oldHasNewKey, ArrivalState expected) {
+		byte[] oldKey = new byte[16];
+		byte[] newKey = new byte[32];
+		InetSocketAddress address = unusedAddress();
+		SimulatedMember old = this.cluster.startMemberlist("old",
+				(config) -> config.withEncryption((encryption) -> encryption
+					.withKeyring(Keyring.of(oldHasNewKey ? List.of(oldKey, newKey) : List.of(oldKey)))));
+		this.cluster.simulation().network().middleboxes().reject(address, old.address());
+		SimulatedMember member = this.cluster.startMemberlist("new", address,
+				(config) -> config
+					.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(newKey, oldKey))))
+					.withSeeds((seeds) -> seeds.withProvider(listing(old.address()))),
+				Delegates.none());
+		old.join(member);
+		advance(1);
+		this.cluster.simulation().network().middleboxes().clear();
+		advance(11);
+		assertThat(state(member)).isEqualTo(expected);
 	}
 
 	@Test

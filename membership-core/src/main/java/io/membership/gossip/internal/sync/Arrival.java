@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.membership.gossip.ArrivalState;
+import io.membership.gossip.EncryptionConfig;
 import io.membership.gossip.internal.Exposure;
 import io.membership.gossip.internal.advice.Advice;
 import io.membership.gossip.internal.context.NodeContext;
@@ -201,7 +202,8 @@ public final class Arrival implements ArrivalSteps {
 
 	/** See {@link ArrivalListener#onStateArrived}. */
 	public void onStateArrived(Message.PushPull remote, boolean requested, CompletableFuture<Boolean> handled) {
-		boolean isEvidence = !this.state.isEstablished() && !remote.searching() && !remote.nodes().isEmpty();
+		boolean isEvidence = !this.state.isEstablished() && !remote.searching() && !remote.nodes().isEmpty()
+				&& (requested || readsOnlyWhatItSends());
 		this.merges.removeIf(CompletableFuture::isDone);
 		if (isEvidence || (remote.userState().length > 0 && this.joiner.mergesState())) {
 			this.merges.add(handled);
@@ -210,6 +212,15 @@ public final class Arrival implements ArrivalSteps {
 			apply(Verdict.FETCHING);
 			whenDone(handled, this.evidence.onMerge(remote, requested).andThen((succeeded) -> review()));
 		}
+	}
+
+	/**
+	 * Returns whether a peer whose request this member can read is certain to read the
+	 * reply. If not, as during a key rotation, only the peer's own reply is an admission.
+	 */
+	private boolean readsOnlyWhatItSends() {
+		EncryptionConfig encryption = this.context.config().encryption();
+		return encryption.keyring().keys().size() <= 1 && !encryption.isTransitional();
 	}
 
 	/** Checks between the rounds whether the cluster is found. */
