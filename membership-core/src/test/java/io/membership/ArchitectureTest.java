@@ -87,9 +87,9 @@ class ArchitectureTest {
 		.or(belongToAnyOf(ByteReader.class, ByteWriter.class, ExtensionMessage.class, WireException.class));
 
 	private static final DescribedPredicate<JavaClass> GOSSIP = resideInAPackage("io.membership.gossip..")
-		.or(belongToAnyOf(ArrivalException.class, ArrivalSteps.class, Capabilities.class, CompositeSeedProvider.class,
-				ExtensionHandler.class, ExtensionHost.class, InternalMemberlist.class, InternalMembership.class,
-				ProtocolExtension.class, Transfer.class));
+		.or(belongToAnyOf(AnnouncingSeedProvider.class, ArrivalException.class, ArrivalSteps.class, Capabilities.class,
+				CompositeSeedProvider.class, ExtensionHandler.class, ExtensionHost.class, InternalMemberlist.class,
+				InternalMembership.class, ProtocolExtension.class, Transfer.class));
 
 	private static final DescribedPredicate<JavaClass> CLUSTER_SEAM = belongToAnyOf(InternalCluster.class,
 			MessageTooLargeException.class, ViewReport.class);
@@ -98,8 +98,7 @@ class ArchitectureTest {
 		.or(CLUSTER_SEAM)
 		.or(belongToAnyOf(Coordinate.class));
 
-	private static final DescribedPredicate<JavaClass> SEEDS = resideInAPackage("io.membership.seeds..")
-		.or(belongToAnyOf(AnnouncingSeedProvider.class));
+	private static final DescribedPredicate<JavaClass> SEEDS = resideInAPackage("io.membership.seeds..");
 
 	/** Includes the rest of the seam, so a new type starts in the lowest layer. */
 	private static final DescribedPredicate<JavaClass> RUNTIME = resideInAnyPackage("io.membership.internal.runtime..",
