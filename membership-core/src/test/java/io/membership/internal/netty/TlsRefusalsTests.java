@@ -3,16 +3,23 @@ package io.membership.internal.netty;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import javax.net.ssl.SSLEngine;
 
+import io.membership.Addresses;
 import io.membership.PacketProtocol;
 import io.membership.TlsEngines;
+import io.membership.gossip.Delegates;
+import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.internal.advice.RefusalAdvice;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportDrop;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.testing.TestCertificates;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -63,6 +70,24 @@ class TlsRefusalsTests {
 		assertThat(refuser(client, server)).isIn(OTHER, FrameRefusedException.OTHER_APPLICATION);
 		server.established = false;
 		assertThat(RefusalAdvice.isMismatch(failure(client, server))).isFalse();
+	}
+
+	@ParameterizedTest
+	@MethodSource("mismatches")
+	void aRefusedMemberCountsAndDiagnosesTheRefusal(@Nullable TlsEngines own, @Nullable TlsEngines seedEngines)
+			throws IOException {
+		String seed = Addresses.format(node(seedEngines).address());
+		MemberlistConfig config = Memberlists.onLoopback("refused")
+			.withSeeds((seeds) -> seeds.withAddresses(List.of(seed)))
+			.withTransport((transport) -> transport.withTls(own));
+		try (InternalMemberlist member = InternalMemberlist.create(config, Delegates.none(), this.factory)) {
+			member.start();
+			await("the drop").until(() -> Stream
+				.of(TransportDrop.TLS_REFUSED, TransportDrop.NOT_ENCRYPTED, TransportDrop.UNEXPECTED_ENCRYPTION)
+				.anyMatch((reason) -> member.metrics().drops(reason) > 0));
+			assertThat(result(member.diagnose(), "the diagnosis").findings()).asString()
+				.contains(seed, "membership.ssl.bundle");
+		}
 	}
 
 	@Test
