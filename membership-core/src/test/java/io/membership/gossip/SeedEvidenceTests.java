@@ -12,12 +12,14 @@ import java.util.stream.Stream;
 
 import io.membership.Addresses;
 import io.membership.Keyring;
+import io.membership.gossip.internal.sync.Arrival;
 import io.membership.internal.spi.AnnouncingSeedProvider;
 import io.membership.internal.spi.ArrivalSteps;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +80,22 @@ class SeedEvidenceTests {
 	}
 
 	@Test
+	void anotherApplicationAtAStaleAddressBlocksNoColdStart() {
+		InetSocketAddress stale = established("billing", WRONG).address();
+		InetSocketAddress own = unusedAddress();
+		try (RecordedLog log = new RecordedLog(Arrival.class.getName())) {
+			SimulatedMember member = startAt(own, "orders", RIGHT, listing(stale, own));
+			CompletableFuture<?> bus = await(member, ArrivalSteps::whenNotRefused);
+			advance(1);
+			assertThat(bus).isCompleted();
+			advance(10);
+			assertThat(state(member)).isEqualTo(ArrivalState.FIRST);
+			advance(120);
+			assertThat(log.messages()).filteredOn((line) -> line.contains(Addresses.format(stale))).hasSize(1);
+		}
+	}
+
+	@Test
 	void dedicatedSeedsOfAnotherApplicationRefuseAWrongMember() {
 		SimulatedMember member = start("orders", WRONG, established("seed", RIGHT).address(), unusedAddress());
 		advance(11);
@@ -99,6 +117,18 @@ class SeedEvidenceTests {
 				new Row(established("orders", RIGHT).joinAddress(), true));
 		advance(1);
 		assertThat(state(member)).isEqualTo(ArrivalState.FOUND);
+	}
+
+	@Test
+	void aWrongInstanceThatStartsLaterLocksNobodyOut() {
+		InetSocketAddress[] all = { unusedAddress(), unusedAddress(), unusedAddress() };
+		SimulatedMember a = startAt(all[0], "orders", RIGHT, listing(all));
+		SimulatedMember b = startAt(all[1], "orders", RIGHT, listing(all));
+		advance(4);
+		SimulatedMember wrong = startAt(all[2], "orders", WRONG, listing(all));
+		advance(11);
+		assertThat(List.of(state(a), state(b))).allMatch(ArrivalState::isEstablished);
+		assertThat(state(wrong)).isEqualTo(ArrivalState.REFUSED);
 	}
 
 	@ParameterizedTest

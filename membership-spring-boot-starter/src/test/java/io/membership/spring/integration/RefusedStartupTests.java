@@ -44,10 +44,10 @@ class RefusedStartupTests {
 
 	@Tag("ci")
 	@ParameterizedTest
-	@CsvSource({ "membership.tags.a=b, membership.cluster-name=shop, membership.cluster-name",
-			"membership.cluster-name=shop, membership.tags.a=b, membership.cluster-name",
+	@CsvSource({ "membership.members.max=100, membership.cluster-name=shop, membership.cluster-name",
+			"membership.cluster-name=shop, membership.members.max=100, membership.cluster-name",
 			"membership.cluster-name=shop, membership.cluster-name=shpo, membership.cluster-name",
-			"membership.tags.a=b, " + KEY + ", membership.encryption.keys",
+			"membership.members.max=100, " + KEY + ", membership.encryption.keys",
 			KEY + ", membership.wait-for-join=1h, membership.encryption.keys",
 			KEY + ", membership.encryption.keys=AgICAgICAgICAgICAgICAg==, membership.encryption.keys" })
 	void anotherNameOrKeyFailsTheStartup(String before, String after, String property, CapturedOutput output) {

@@ -1,0 +1,52 @@
+package io.membership.gossip.internal.sync;
+
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.membership.gossip.internal.node.DefaultMemberlist;
+import io.membership.gossip.internal.node.GossipParts;
+import io.membership.gossip.internal.sync.Verdict.Fact;
+import io.membership.internal.wire.Message;
+import io.membership.simulation.cluster.SimulatedCluster;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests which merges a starting member waits for. */
+class JoinEvidenceTests {
+
+	private static final Message.PushPull STATE = new Message.PushPull(true, List.of(), new byte[1]);
+
+	private static final Message.PushPull NO_STATE = new Message.PushPull(true, List.of(), new byte[0]);
+
+	private final GossipParts parts = ((DefaultMemberlist) SimulatedCluster.of(1).start().member(1).memberlist()).core()
+		.parts();
+
+	private final JoinEvidence evidence = new JoinEvidence(this.parts.context, this.parts.table, true);
+
+	@Test
+	void steadyJoinsOfOtherMembersDoNotProlongTheStart() {
+		Consumer<Boolean> first = this.evidence.onMerge(STATE, true);
+		Consumer<Boolean> second = this.evidence.onMerge(STATE, false);
+		first.accept(true);
+		this.evidence.onMerge(STATE, false);
+		assertThat(this.evidence.facts()).contains(Fact.MERGING);
+		second.accept(true);
+		assertThat(this.evidence.facts()).contains(Fact.STATE_MERGED).doesNotContain(Fact.MERGING);
+	}
+
+	@Test
+	void aStateThatWasRequestedIsAwaited() {
+		this.evidence.onMerge(STATE, true).accept(true);
+		this.evidence.onMerge(STATE, true);
+		assertThat(this.evidence.facts()).contains(Fact.MERGING);
+	}
+
+	@Test
+	void theFirstStateThatIsNotEmptyIsAwaited() {
+		this.evidence.onMerge(NO_STATE, true).accept(true);
+		this.evidence.onMerge(STATE, false);
+		assertThat(this.evidence.facts()).contains(Fact.MERGING);
+	}
+
+}
