@@ -1,7 +1,7 @@
 // Checks the dashboards against the types of @grafana/schema: node check-types.js FOLDER
+import {spawnSync} from 'node:child_process';
+import {rmSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
-
-import ts from 'typescript';
 
 import {readDashboards, report} from './dashboards.js';
 
@@ -10,16 +10,15 @@ const parts = readDashboards(process.argv[2]).flatMap(({file, settings, panels})
   ...panels.map((panel) => ({where: `${file}, panel '${panel.title}'`, type: `Panels['${panel.type}']`, value: panel}))]);
 
 // TypeScript reports unknown fields only in literals. Each part gets one line, so that a line number identifies it.
-const source = [...parts.map(({type, value}) => `(${JSON.stringify(value)}) satisfies ${type};`),
-  "import type {Panels, Settings} from './schema';"].join('\n');
-const name = join(import.meta.dirname, 'parts.ts');
+const source = join(import.meta.dirname, 'parts.ts');
+writeFileSync(source, [...parts.map(({type, value}) => `(${JSON.stringify(value)}) satisfies ${type};`),
+  "import type {Panels, Settings} from './schema';"].join('\n'));
 
-const options = {strict: true, noEmit: true, skipLibCheck: true, types: [], lib: ['lib.es2022.d.ts'],
-  module: ts.ModuleKind.ESNext, moduleResolution: ts.ModuleResolutionKind.Bundler};
-const host = ts.createCompilerHost(options);
-host.readFile = (file) => file === name ? source : ts.sys.readFile(file);
+const compiler = spawnSync(process.execPath, ['node_modules/typescript/bin/tsc', '--strict', '--noEmit', '--skipLibCheck',
+  '--lib', 'es2022', '--module', 'esnext', '--moduleResolution', 'bundler', '--pretty', 'false', 'parts.ts'],
+{cwd: import.meta.dirname, encoding: 'utf8'});
+rmSync(source);
 
-report(ts.getPreEmitDiagnostics(ts.createProgram([name], options, host)).map(({file, start, messageText}) => {
-  const part = file?.fileName === name ? parts[file.getLineAndCharacterOfPosition(start).line] : null;
-  return `${part?.where ?? file?.fileName}: ${ts.flattenDiagnosticMessageText(messageText, '\n')}`;
-}));
+const output = `${compiler.error ?? compiler.stdout + compiler.stderr}`;
+report(compiler.status === 0 ? []
+  : [output.replace(/^parts\.ts\((\d+),\d+\)/gm, (position, line) => parts[line - 1]?.where ?? position)]);
