@@ -68,23 +68,21 @@
 		<!-- The oldest supported version. Gradle selects the highest version that any POM names, so a newer one would
 			upgrade some of an application's jars. src/testing/compatibility covers the newer versions. -->
 		<spring-boot.version>4.0.6</spring-boot.version>
-		<!-- Supports Boot 4.0 and 4.1. -->
+		<!-- The newest version for that Boot; 5.1 is for Boot 4.2. -->
 		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
-		<spring-cloud-openfeign.version>5.0.4</spring-cloud-openfeign.version>
-		<spring-boot-admin.version>4.1.5</spring-boot-admin.version>
+		<spring-boot-admin.version>4.2.0</spring-boot-admin.version>
 		<spring-modulith.version>2.1.1</spring-modulith.version>
 		<spring-retry.version>2.0.13</spring-retry.version>
 		<axe-core.version>4.6.3</axe-core.version>
-		<msgpack.version>0.9.12</msgpack.version>
-		<immutables.version>2.12.2</immutables.version>
-		<re2j.version>1.8</re2j.version>
+		<msgpack.version>0.9.15</msgpack.version>
+		<immutables.version>2.12.3</immutables.version>
+		<re2j.version>1.9</re2j.version>
 		<jazzer.version>0.30.0</jazzer.version>
 		<archunit.version>1.5.1</archunit.version>
 		<jimfs.version>1.3.2</jimfs.version>
-		<!-- The last Error Prone that runs on JDK 17; from 2.43 on it needs 21. -->
-		<error-prone.version>2.42.0</error-prone.version>
+		<error-prone.version>2.54.0</error-prone.version>
 		<nullaway.version>0.14.4</nullaway.version>
-		<checkstyle.version>12.3.1</checkstyle.version>
+		<checkstyle.version>14.6.0</checkstyle.version>
 
 		<!-- CONTRIBUTING.md describes the tags. -->
 		<excludedGroups>checks,ci,interop,slow</excludedGroups>
@@ -251,7 +249,7 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-enforcer-plugin</artifactId>
-					<version>3.6.3</version>
+					<version>3.8.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -266,7 +264,7 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-compiler-plugin</artifactId>
-					<version>3.15.0</version>
+					<version>3.16.0</version>
 					<executions>
 						<execution>
 							<id>default-testCompile</id>
@@ -279,7 +277,7 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-surefire-plugin</artifactId>
-					<version>3.5.6</version>
+					<version>3.7.0</version>
 					<configuration>
 						<!-- The bytecode comes from javac, and verifying it slows down each start of Spring. The JVM would warn
 							about class data sharing whenever Mockito attaches its agent. -->
@@ -309,7 +307,7 @@
 				<plugin>
 					<groupId>org.codehaus.mojo</groupId>
 					<artifactId>exec-maven-plugin</artifactId>
-					<version>3.5.1</version>
+					<version>3.8.1</version>
 					<executions>
 						<execution>
 							<id>fuzz</id>
@@ -348,7 +346,7 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-source-plugin</artifactId>
-					<version>3.4.0</version>
+					<version>3.5.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -383,7 +381,7 @@
 				<plugin>
 					<groupId>org.codehaus.mojo</groupId>
 					<artifactId>flatten-maven-plugin</artifactId>
-					<version>1.8.0</version>
+					<version>1.10.2</version>
 					<configuration>
 						<flattenMode>ossrh</flattenMode>
 						<outputDirectory>${project.build.directory}</outputDirectory>
@@ -405,12 +403,12 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-install-plugin</artifactId>
-					<version>3.1.4</version>
+					<version>3.2.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-deploy-plugin</artifactId>
-					<version>3.1.4</version>
+					<version>3.2.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.springframework.boot</groupId>
@@ -436,7 +434,7 @@
 				<plugin>
 					<groupId>org.jacoco</groupId>
 					<artifactId>jacoco-maven-plugin</artifactId>
-					<version>0.8.15</version>
+					<version>0.8.16</version>
 					<configuration>
 						<includes>
 							<include>io/membership/**</include>
@@ -447,7 +445,7 @@
 				<plugin>
 					<groupId>com.github.siom79.japicmp</groupId>
 					<artifactId>japicmp-maven-plugin</artifactId>
-					<version>0.27.0</version>
+					<version>1.1.0</version>
 					<configuration>
 						<oldVersion>
 							<file>
@@ -473,11 +471,39 @@
 				</plugin>
 			</plugins>
 		</pluginManagement>
+		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-enforcer-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>require-tools</id>
+						<!-- Once is enough: each build with -am includes this POM. -->
+						<inherited>false</inherited>
+						<goals>
+							<goal>enforce</goal>
+						</goals>
+						<configuration>
+							<rules>
+								<requireJavaVersion>
+									<version>[${java.version},)</version>
+									<message>The build requires JDK ${java.version} or later. Set JAVA_HOME or the PATH.</message>
+								</requireJavaVersion>
+								<requireMavenVersion>
+									<version>[3.10,)</version>
+									<message>The build requires Maven 3.10 or later, which ./mvnw downloads.</message>
+								</requireMavenVersion>
+							</rules>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+		</plugins>
 	</build>
 
 	<profiles>
 		<!-- -Pchecks: compiler warnings, Error Prone, NullAway, formatting, Javadoc, dependency rules, and the tests of the
-			architecture, the API and the documentation. Error Prone uses the internals of javac, and needs JDK 17 to 25. -->
+			architecture, the API and the documentation. Error Prone uses the internals of javac, and can fail on a newer JDK. -->
 		<profile>
 			<id>checks</id>
 			<properties>
@@ -500,7 +526,8 @@
 									<id>default-compile</id>
 									<configuration>
 										<!-- Disabled: ArrayRecordComponent, because no code compares wire records, which hold bytes, by
-											equals; EnumOrdinal, because a wire number is the ordinal of its constant; BadImport
+											equals; EnumOrdinal, because a wire number is the ordinal of its constant; MixedMutabilityReturnType,
+											because callers only read a result that can be List.of(); BadImport, BoxingComparator, IfChainToSwitch,
 											and OperatorPrecedence, which are matters of taste. -->
 										<compilerArgs>
 											<arg>-Xlint:${lint},try</arg>
@@ -510,7 +537,7 @@
 											<arg>-XDcompilePolicy=simple</arg>
 											<arg>--should-stop=ifError=FLOW</arg>
 											<arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-											<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:BadImport:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+											<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:BadImport:OFF -Xep:BoxingComparator:OFF -Xep:IfChainToSwitch:OFF -Xep:OperatorPrecedence:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
 										</compilerArgs>
 										<annotationProcessorPaths>
 											<path>
@@ -564,12 +591,6 @@
 								</goals>
 								<configuration>
 									<rules>
-										<requireMavenVersion>
-											<version>[3.8.6,)</version>
-										</requireMavenVersion>
-										<requireJavaVersion>
-											<version>[17,)</version>
-										</requireJavaVersion>
 										<dependencyConvergence/>
 										<banDuplicatePomDependencyVersions/>
 										<bannedDependencies>

@@ -8,8 +8,6 @@ updates:
       maven:
         update-types: [minor, patch]
     ignore:
-      # Newer versions need JDK 21; the build runs on 17.
-      - dependency-name: com.google.errorprone:*
       # The build uses the oldest supported version on purpose; see pom.xml.
       - dependency-name: org.springframework.boot:*
   - package-ecosystem: npm

@@ -6,7 +6,7 @@
 # Grafana is at http://localhost:3000, and the alerts are at http://localhost:9090/alerts.
 # Nothing requires a login, so all ports are bound to localhost.
 x-member: &member
-  image: eclipse-temurin:17-jre
+  image: eclipse-temurin:25-jre
   command:
     - java
     - -XX:+ExitOnOutOfMemoryError

@@ -18,7 +18,7 @@
 		<maven.install.skip>true</maven.install.skip>
 		<!-- Ahead-of-time processing takes ten seconds, so only -Pfull and -Pnative run it. -->
 		<spring-boot.aot.skip>true</spring-boot.aot.skip>
-		<native-maven-plugin.version>1.1.8</native-maven-plugin.version>
+		<native-maven-plugin.version>1.1.21</native-maven-plugin.version>
 	</properties>
 
 	<dependencies>

@@ -14,22 +14,19 @@ concurrency:
 
 jobs:
   verify:
-    name: JDK ${{ matrix.java }} on ${{ matrix.os }}
+    name: Default build on ${{ matrix.os }}
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
-        include:
-          - {os: ubuntu-latest, java: '25'}
-          - {os: macos-latest, java: '21'}
-          - {os: windows-latest, java: '17'}
+        os: [ubuntu-latest, macos-latest, windows-latest]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: '25'
           cache: maven
       - run: ./mvnw -B verify
         if: runner.os != 'Windows'
@@ -56,7 +53,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
         with:

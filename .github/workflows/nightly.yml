@@ -10,13 +10,9 @@ permissions:
 
 jobs:
   full:
-    name: All tests on JDK ${{ matrix.java }}
+    name: All tests
     runs-on: ubuntu-latest
     timeout-minutes: 240
-    strategy:
-      fail-fast: false
-      matrix:
-        java: ['17', '21', '25']
     # The peers come from Debian's packages, and Consul and Kubernetes from conda-forge. Tests with a virtual network need the rights of root.
     container:
       image: debian:12
@@ -27,7 +23,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: '25'
           cache: maven
       - uses: mamba-org/setup-micromamba@v2
         with:
@@ -38,7 +34,7 @@ jobs:
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: reports-${{ matrix.java }}
+          name: reports-full
           path: '**/target/surefire-reports/*.txt'
 
   # A seed takes about a second and a job may run for six hours, so five jobs share the 50,000 seeds.
@@ -54,7 +50,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       - run: >-
           ./mvnw -B test -pl src/testing/campaign -am -Dtest=CampaignTests -Dsurefire.failIfNoSpecifiedTests=false
@@ -78,7 +74,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       - run: >-
           ./mvnw -B test -pl membership-core -am -Dtest=FalseSuspicionTests -Dsurefire.failIfNoSpecifiedTests=false
@@ -100,7 +96,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       # The mDNS tests create a network namespace.
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
@@ -114,7 +110,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
           cache: maven
       - run: FUZZ_SEED=0 ./mvnw -B test-compile exec:exec@fuzz -Dfuzz=4m
       # The inputs that failed, in the folders from which the build runs them.

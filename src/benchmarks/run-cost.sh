@@ -15,7 +15,7 @@
 # CLASS_PATH runs these classes instead of building with Maven, for example to measure another version of the library
 # JAVA_OPTS  (of all applications; default: -Xms1g -Xmx1g)
 #
-# Requires Linux and Java 17.0.9 or later.
+# Requires Linux.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 if [ -z "${CLASS_PATH:-}" ]; then

@@ -129,7 +129,7 @@ watch() {
   done
 }
 
-command -v "$java" > /dev/null || fail "No java found. A JDK 17 or newer is needed: set JAVA_HOME or the PATH."
+command -v "$java" > /dev/null || fail "No java found. A JDK 25 or newer is needed: set JAVA_HOME or the PATH."
 check_ports
 build
 # A later build replaces the jars, and a running JVM still reads from its own.

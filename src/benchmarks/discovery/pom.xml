@@ -24,15 +24,15 @@
 	</modules>
 
 	<properties>
-		<!-- The version with which the registries were measured. -->
-		<spring-boot.version>4.1.3</spring-boot.version>
+		<spring-boot.version>4.2.1</spring-boot.version>
+		<spring-cloud-commons.version>5.1.1</spring-cloud-commons.version>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
 		<jacoco.skip>true</jacoco.skip>
 		<!-- The starters bring different versions of their dependencies. -->
 		<enforcer.skip>true</enforcer.skip>
 
-		<spring-cloud-netflix.version>5.0.4</spring-cloud-netflix.version>
+		<spring-cloud-netflix.version>5.1.1</spring-cloud-netflix.version>
 	</properties>
 
 	<dependencies>

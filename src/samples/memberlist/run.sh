@@ -13,7 +13,7 @@ pids=()
 
 java=java
 if [ -n "${JAVA_HOME:-}" ] && [ -x "$JAVA_HOME/bin/java" ]; then java=$JAVA_HOME/bin/java; fi
-command -v "$java" > /dev/null || { echo "No java found. A JDK 17 or newer is needed: set JAVA_HOME or the PATH." >&2; exit 1; }
+command -v "$java" > /dev/null || { echo "No java found. A JDK 25 or newer is needed: set JAVA_HOME or the PATH." >&2; exit 1; }
 
 echo "Building (the first time takes about a minute)"
 # The wrapper downloads its Maven version; without access to it, use an installed Maven.

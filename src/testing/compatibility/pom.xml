@@ -18,6 +18,10 @@
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
 		<jacoco.skip>true</jacoco.skip>
+
+		<!-- The newest Spring Cloud, and the newest one for Boot 4.0 and 4.1. -->
+		<spring-cloud.version>5.1.1</spring-cloud.version>
+		<spring-cloud-5.0.version>5.0.5</spring-cloud-5.0.version>
 	</properties>
 
 	<dependencies>
@@ -36,12 +40,12 @@
 			<plugin>
 				<groupId>org.codehaus.gmavenplus</groupId>
 				<artifactId>gmavenplus-plugin</artifactId>
-				<version>4.2.1</version>
+				<version>5.1.0</version>
 				<dependencies>
 					<dependency>
 						<groupId>org.apache.groovy</groupId>
 						<artifactId>groovy</artifactId>
-						<version>5.0.3</version>
+						<version>6.0.2</version>
 					</dependency>
 				</dependencies>
 				<executions>
@@ -123,7 +127,7 @@
 				<dependency>
 					<groupId>org.springframework.cloud</groupId>
 					<artifactId>spring-cloud-openfeign-core</artifactId>
-					<version>${spring-cloud-openfeign.version}</version>
+					<version>${spring-cloud.version}</version>
 					<exclusions>
 						<exclusion>
 							<groupId>*</groupId>
@@ -196,7 +200,8 @@
 		<profile>
 			<id>starter</id>
 			<properties>
-				<spring-boot.version>4.1.3</spring-boot.version>
+				<spring-boot.version>4.2.1</spring-boot.version>
+				<spring-cloud-commons.version>${spring-cloud.version}</spring-cloud-commons.version>
 			</properties>
 		</profile>
 		<!-- The server of Spring Boot Admin. -->
@@ -235,7 +240,8 @@
 		<profile>
 			<id>boot-4.0</id>
 			<properties>
-				<spring-boot.version>4.0.10</spring-boot.version>
+				<spring-boot.version>4.0.11</spring-boot.version>
+				<spring-cloud-commons.version>${spring-cloud-5.0.version}</spring-cloud-commons.version>
 			</properties>
 			<dependencies>
 				<dependency>
@@ -251,6 +257,10 @@
 		<!-- The newest 4.1. -->
 		<profile>
 			<id>boot-4.1</id>
+			<properties>
+				<spring-boot.version>4.1.4</spring-boot.version>
+				<spring-cloud-commons.version>${spring-cloud-5.0.version}</spring-cloud-commons.version>
+			</properties>
 			<dependencies>
 				<dependency>
 					<groupId>org.springframework.boot</groupId>
@@ -265,10 +275,6 @@
 		<!-- The newest 4.2. -->
 		<profile>
 			<id>boot-4.2</id>
-			<properties>
-				<spring-boot.version>4.2.1</spring-boot.version>
-				<spring-cloud-commons.version>5.1.0</spring-cloud-commons.version>
-			</properties>
 			<dependencies>
 				<dependency>
 					<groupId>org.springframework.boot</groupId>
@@ -291,7 +297,7 @@
 				<dependency>
 					<groupId>org.springframework.cloud</groupId>
 					<artifactId>spring-cloud-starter-consul-discovery</artifactId>
-					<version>${spring-cloud-commons.version}</version>
+					<version>${spring-cloud.version}</version>
 				</dependency>
 			</dependencies>
 		</profile>
@@ -306,7 +312,7 @@
 				<dependency>
 					<groupId>org.springframework.cloud</groupId>
 					<artifactId>spring-cloud-starter-netflix-eureka-client</artifactId>
-					<version>5.0.4</version>
+					<version>${spring-cloud.version}</version>
 				</dependency>
 			</dependencies>
 		</profile>
@@ -321,7 +327,7 @@
 				<dependency>
 					<groupId>org.springframework.cloud</groupId>
 					<artifactId>spring-cloud-starter-netflix-eureka-server</artifactId>
-					<version>5.0.4</version>
+					<version>${spring-cloud.version}</version>
 				</dependency>
 			</dependencies>
 		</profile>
@@ -332,12 +338,12 @@
 				<dependency>
 					<groupId>org.springframework.cloud</groupId>
 					<artifactId>spring-cloud-starter-gateway-server-webflux</artifactId>
-					<version>5.0.5</version>
+					<version>${spring-cloud.version}</version>
 				</dependency>
 				<dependency>
 					<groupId>org.springframework.cloud</groupId>
 					<artifactId>spring-cloud-starter-loadbalancer</artifactId>
-					<version>${spring-cloud-commons.version}</version>
+					<version>${spring-cloud.version}</version>
 				</dependency>
 			</dependencies>
 		</profile>
@@ -348,12 +354,12 @@
 				<dependency>
 					<groupId>org.springframework.cloud</groupId>
 					<artifactId>spring-cloud-starter-gateway-server-webmvc</artifactId>
-					<version>5.0.5</version>
+					<version>${spring-cloud.version}</version>
 				</dependency>
 				<dependency>
 					<groupId>org.springframework.cloud</groupId>
 					<artifactId>spring-cloud-starter-loadbalancer</artifactId>
-					<version>${spring-cloud-commons.version}</version>
+					<version>${spring-cloud.version}</version>
 				</dependency>
 			</dependencies>
 		</profile>
@@ -413,7 +419,8 @@
 				<dependency>
 					<groupId>org.jetbrains.kotlin</groupId>
 					<artifactId>kotlin-compiler-embeddable</artifactId>
-					<version>2.3.21</version>
+					<!-- The version of the Kotlin libraries that Boot manages, with which it runs. -->
+					<version>2.4.21</version>
 				</dependency>
 				<dependency>
 					<groupId>tools.jackson.module</groupId>
@@ -463,17 +470,16 @@
 				<dependency>
 					<groupId>org.springframework.cloud</groupId>
 					<artifactId>spring-cloud-starter-openfeign</artifactId>
-					<version>${spring-cloud-openfeign.version}</version>
+					<version>${spring-cloud.version}</version>
 				</dependency>
 				<dependency>
 					<groupId>org.springframework.retry</groupId>
 					<artifactId>spring-retry</artifactId>
-					<version>2.0.13</version>
 				</dependency>
 				<dependency>
 					<groupId>org.springframework.cloud</groupId>
 					<artifactId>spring-cloud-starter-loadbalancer</artifactId>
-					<version>${spring-cloud-commons.version}</version>
+					<version>${spring-cloud.version}</version>
 				</dependency>
 			</dependencies>
 		</profile>

@@ -31,7 +31,7 @@ build_with_maven() {
     <relativePath/>
   </parent>
   <groupId>com.example</groupId><artifactId>app</artifactId><version>1</version>
-  <properties><start-class>$main</start-class></properties>
+  <properties><java.version>$(first_element java.version "$root/pom.xml")</java.version><start-class>$main</start-class></properties>
   <repositories><repository><id>staged</id><url>file:${staged// /%20}</url></repository></repositories>
   <dependencyManagement><dependencies><dependency>
     <groupId>$group</groupId><artifactId>membership-bom</artifactId><version>$version</version>

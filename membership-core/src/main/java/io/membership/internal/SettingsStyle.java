@@ -10,12 +10,9 @@ import org.immutables.value.Value;
  * declares. A group with a collection must copy it in a {@code @Value.Check} method.
  * Bytes are kept in a {@code ByteBuffer}, which compares its content but does not print
  * it.
- * <p>
- * No null checks are generated: in a partial build, JDK 17 hides the {@code @Nullable} of
- * a compiled interface, which would make its optional settings required.
  */
 @Value.Style(typeAbstract = "Default*", jdkOnly = true, builtinContainerAttributes = false, from = "",
-		allowedClasspathAnnotations = SuppressWarnings.class, validationMethod = Value.Style.ValidationMethod.NONE)
+		allowedClasspathAnnotations = SuppressWarnings.class)
 public @interface SettingsStyle {
 
 }

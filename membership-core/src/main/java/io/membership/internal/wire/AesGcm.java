@@ -145,6 +145,7 @@ final class AesGcm {
 	}
 
 	/** Drops the ciphers when the keyring has changed. */
+	@SuppressWarnings("ReferenceEquality")
 	private void refreshKeys() {
 		List<Keyring.Key> now = this.keyring.snapshot();
 		if (now != this.cipherKeys) {

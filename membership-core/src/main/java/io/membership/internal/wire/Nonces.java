@@ -23,7 +23,7 @@ interface Nonces {
 		SecureRandom random = new SecureRandom();
 		return new Nonces() {
 
-			/** Stays empty in a member that encrypts nothing. */
+			// stays empty in a member that encrypts nothing
 			private byte[] batch = {};
 
 			private int position;

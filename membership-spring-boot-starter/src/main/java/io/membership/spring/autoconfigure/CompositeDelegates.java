@@ -109,6 +109,7 @@ final class CompositeDelegates {
 		return all.isEmpty() ? null : new CompositeObserver(all);
 	}
 
+	@SuppressWarnings("ReferenceEquality")
 	static <T> void notifyEach(List<T> all, Consumer<T> message) {
 		List<RuntimeException> failures = new ArrayList<>(0);
 		for (T one : all) {

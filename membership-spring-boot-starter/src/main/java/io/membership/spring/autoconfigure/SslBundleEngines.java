@@ -101,6 +101,7 @@ final class SslBundleEngines implements TlsEngines {
 						+ ", or correct the name.");
 	}
 
+	@SuppressWarnings("ReferenceEquality")
 	private LoadedBundle loadBundle(SslBundle bundle, long generation) {
 		SslStoreBundle stores = bundle.getStores();
 		if (stores != null && stores != SslStoreBundle.NONE) {

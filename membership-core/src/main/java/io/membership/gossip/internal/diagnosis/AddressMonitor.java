@@ -43,6 +43,7 @@ public final class AddressMonitor {
 		this.localAddress = localAddress;
 	}
 
+	@SuppressWarnings("ReferenceEquality")
 	public void start() {
 		if (this.context.config().network().advertiseAddress() == null
 				&& this.localAddress.network() != HostNetwork.NONE) {

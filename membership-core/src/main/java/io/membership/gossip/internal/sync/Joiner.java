@@ -131,6 +131,7 @@ public final class Joiner {
 	}
 
 	/** Returns whether an attempt waits for an application's state, on either side. */
+	@SuppressWarnings("ReferenceEquality")
 	boolean awaitsStateFor(Listener listener) {
 		return mergesState() && this.openExchanges.stream()
 			.anyMatch((exchange) -> exchange.listener == listener && !exchange.connecting);

@@ -179,6 +179,7 @@ public final class SeedSource {
 			}
 		}
 
+		@SuppressWarnings("ReferenceEquality")
 		private void startCall() {
 			CompletableFuture<List<String>> call = whenCallable()
 				.thenCompose((ready) -> SeedSource.this.resolver.callProvider(this.provider));

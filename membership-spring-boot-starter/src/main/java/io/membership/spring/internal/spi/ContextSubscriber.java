@@ -111,6 +111,7 @@ public abstract class ContextSubscriber
 	 * Ignores events of child contexts, which also reach listeners of their parents.
 	 */
 	@Override
+	@SuppressWarnings("ReferenceEquality")
 	public final void onApplicationEvent(ApplicationContextEvent event) {
 		if (event.getApplicationContext() != this.context) {
 			return;

@@ -170,6 +170,7 @@ final class Plot {
 		return (value) -> from + (to - from) * Math.log10(value / min) / decades;
 	}
 
+	@SuppressWarnings("AnnotateFormatMethod")
 	private void line(String format, Object... values) {
 		this.out.println(String.format(Locale.ROOT, format, values).replace('\'', '"'));
 	}

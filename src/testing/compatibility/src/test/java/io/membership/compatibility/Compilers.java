@@ -20,7 +20,7 @@ final class Compilers {
 
 	static void kotlin(String source, String classPath, Path classes) throws IOException, InterruptedException {
 		run(classes, JavaCommand.JAVA, "-XX:TieredStopAtLevel=1", "-cp", Applications.read("kotlin"),
-				"org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", "-no-stdlib", "-no-reflect", "-jvm-target", "17", "-cp",
+				"org.jetbrains.kotlin.cli.jvm.K2JVMCompiler", "-no-stdlib", "-no-reflect", "-jvm-target", "25", "-cp",
 				classPath, "-d", classes.toString(), source);
 	}
 

@@ -41,7 +41,7 @@ class WebTests {
 			assertThat(application.actuator().get("cluster").get("counts").get("alive").asInt()).isEqualTo(1);
 			assertThat(application.actuator().send("POST", "cluster/events", EVENT).statusCode()).isLessThan(300);
 			assertThat(application.actuator().send("GET", "cluster?status=odd", null).statusCode()).isEqualTo(400);
-			assertThat(application.http().get("versions").toString()).contains("4.1.");
+			assertThat(application.http().get("versions").toString()).contains("4.2.");
 			eventually(() -> assertThat(application.actuator().get("clusterservices/catalog/app-0").toString())
 				.contains("\"port\":" + application.httpPort(), "passing"));
 		}

@@ -81,7 +81,7 @@ public sealed interface GoEvent {
 			case "update" -> new Membership(Kind.UPDATE, GoNode.of(line.get("node")));
 			case "message" -> new Message(GoNode.decodeBase64(line.get("payload")));
 			case "remoteState" ->
-				new RemoteState(GoNode.decodeBase64(line.get("payload")), line.get("join") == Boolean.TRUE);
+				new RemoteState(GoNode.decodeBase64(line.get("payload")), Boolean.TRUE.equals(line.get("join")));
 			case "conflict" -> new Conflict(GoNode.of(line.get("node")), GoNode.of(line.get("other")));
 			case "ping" -> new PingComplete(GoNode.of(line.get("node")),
 					Duration.ofNanos((Long) Objects.requireNonNull(line.get("rttNanos"))),

@@ -180,6 +180,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	 * @throws IllegalStateException if the send queue stays full
 	 */
 	@Override
+	@SuppressWarnings("ReferenceEquality")
 	public void onApplicationEvent(ApplicationEvent event) {
 		Object payload = (event instanceof PayloadApplicationEvent<?> published) ? published.getPayload() : event;
 		if (!(event instanceof ReceivedRemoteEvent) && RemoteEventTypes.isRemote(payload.getClass())) {
@@ -195,6 +196,7 @@ public final class RemoteEvents extends MembershipLifecycle implements Applicati
 	 * listener because this class has the highest precedence: events would otherwise
 	 * arrive before the application's ordered refresh listeners have run.
 	 */
+	@SuppressWarnings("ReferenceEquality")
 	private void resumeIfRefreshed(ApplicationEvent event) {
 		if (event instanceof ContextRefreshedEvent refresh && refresh.getApplicationContext() == this.context) {
 			this.allowedTypes.acceptTypesOf(new RemoteEventListeners(this.context.getBeanFactory()));

@@ -50,6 +50,7 @@ public final class HistoryLifecycle
 	}
 
 	@Override
+	@SuppressWarnings("ReferenceEquality")
 	public void onApplicationEvent(ContextClosedEvent event) {
 		if (event.getApplicationContext() == this.context) {
 			destroy();

@@ -112,6 +112,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 
 	/** Deregisters the application as the first step of closing its context. */
 	@Override
+	@SuppressWarnings("ReferenceEquality")
 	public void onApplicationEvent(ContextClosedEvent event) {
 		if (event.getApplicationContext() == this.context) {
 			deregisterApplication();

@@ -47,6 +47,7 @@ public final class WebServerPorts
 	 * for the actuator does not count as the service's.
 	 */
 	@Override
+	@SuppressWarnings("ReferenceEquality")
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof WebServerInitializedEvent initialized) {
 			onWebServerInitialized(initialized);
@@ -65,6 +66,7 @@ public final class WebServerPorts
 		return HIGHEST_PRECEDENCE;
 	}
 
+	@SuppressWarnings("ReferenceEquality")
 	private synchronized void onWebServerInitialized(WebServerInitializedEvent event) {
 		int port = event.getWebServer().getPort();
 		if (WebServerApplicationContext.hasServerNamespace(event.getApplicationContext(), MANAGEMENT_NAMESPACE)) {
@@ -82,6 +84,7 @@ public final class WebServerPorts
 	}
 
 	/** Handles child contexts only; the lifecycle deregisters when this one closes. */
+	@SuppressWarnings("ReferenceEquality")
 	private synchronized void onContextClosed(ApplicationContext closed) {
 		if (closed == this.service.webServerContext() && closed != this.context) {
 			this.service.onServerStopping();
