@@ -101,20 +101,11 @@ enum Sockets {
 	}
 
 	/**
-	 * Since release 24, the JVM warns of a library that loads native code, unless
+	 * The JVM warns of a library that loads native code, unless
 	 * {@code --enable-native-access} or the manifest of the application allows it.
 	 */
 	private static boolean isNativeAccessAllowed() {
-		if (Runtime.version().feature() < 24) {
-			return true;
-		}
-		try {
-			return (boolean) Module.class.getMethod("isNativeAccessEnabled").invoke(Epoll.class.getModule());
-		}
-		catch (ReflectiveOperationException ex) {
-			// This is a native image, which has no such check.
-			return true;
-		}
+		return Epoll.class.getModule().isNativeAccessEnabled();
 	}
 
 }

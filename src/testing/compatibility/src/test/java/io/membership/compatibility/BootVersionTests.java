@@ -21,8 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class BootVersionTests {
 
 	/** With these, a JVM refuses what it otherwise only warns of. */
-	private static final String[] STRICT = (Runtime.version().feature() < 24) ? new String[0]
-			: new String[] { "--sun-misc-unsafe-memory-access=deny", "--illegal-native-access=deny" };
+	private static final String[] STRICT = { "--sun-misc-unsafe-memory-access=deny", "--illegal-native-access=deny" };
 
 	@Test
 	void applicationsOnAllVersionsFormOneClusterWithoutAWarning() {

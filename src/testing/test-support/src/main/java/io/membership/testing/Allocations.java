@@ -19,9 +19,9 @@ public final class Allocations {
 	public static long of(Action action) {
 		try {
 			action.run();
-			long before = THREAD_BEAN.getThreadAllocatedBytes(Thread.currentThread().getId());
+			long before = THREAD_BEAN.getCurrentThreadAllocatedBytes();
 			action.run();
-			return THREAD_BEAN.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
+			return THREAD_BEAN.getCurrentThreadAllocatedBytes() - before;
 		}
 		catch (Exception ex) {
 			throw new AssertionError(ex);

@@ -33,8 +33,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,7 +106,6 @@ class ListenerPoolExampleTests {
 
 	@ParameterizedTest
 	@EnumSource
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void aSlowListenerFinishesAndPublishesDuringTheShutdownWithVirtualThreads(Kind kind) {
 		assertThatASlowListenerPublishes(kind, true);
 	}
@@ -136,7 +133,6 @@ class ListenerPoolExampleTests {
 	}
 
 	@Test
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void requestsAndAJobPublishToThePoolDuringTheDrainWithVirtualThreads() {
 		assertThatThePoolHandlesEveryEventOfTheDrain(true);
 	}
@@ -165,7 +161,6 @@ class ListenerPoolExampleTests {
 		eventually(() -> assertThat(peer.getBean(Application.class).received).hasSize(REQUESTS + JOB_STEPS));
 	}
 
-	/** Before Java 21, Spring Boot ignores the property for virtual threads. */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void aRemoteEventDuringTheDrainReachesThePoolAndLaterListeners(boolean virtualThreads) {

@@ -18,14 +18,12 @@ public class BenchmarkApplication {
 	/**
 	 * Starts the application.
 	 * @param args properties
-	 * @throws ReflectiveOperationException if the JVM is older than 17.0.9
 	 */
-	public static void main(String[] args) throws ReflectiveOperationException {
+	public static void main(String[] args) {
 		ConfigurableApplicationContext context = SpringApplication.run(BenchmarkApplication.class, args);
 		long started = ManagementFactory.getRuntimeMXBean().getUptime();
-		// includes threads that have ended; Java 17 has the method since update 9
-		long allocated = (long) ThreadMXBean.class.getMethod("getTotalThreadAllocatedBytes")
-			.invoke(ManagementFactory.getThreadMXBean());
+		// includes threads that have ended
+		long allocated = ManagementFactory.getPlatformMXBean(ThreadMXBean.class).getTotalThreadAllocatedBytes();
 		System.out.println("started port=" + context.getEnvironment().getProperty("local.server.port") + " started_ms="
 				+ started + " allocated_kb=" + allocated / 1024 + " classes="
 				+ ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount());

@@ -3,7 +3,6 @@ package io.membership.agent.internal.handler;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /** The last bytes of a program's output. Not thread-safe. */
 final class OutputTail {
@@ -26,9 +25,7 @@ final class OutputTail {
 		int left = MAX_BYTES_PER_READ;
 		int available = in.available();
 		while (available > 0 && left > 0) {
-			// JDK 17's readNBytes(int) fails on a pipe on Windows.
-			byte[] buffer = new byte[Math.min(available, left)];
-			byte[] read = Arrays.copyOf(buffer, in.readNBytes(buffer, 0, buffer.length));
+			byte[] read = in.readNBytes(Math.min(available, left));
 			add(read);
 			left -= read.length;
 			available = (read.length > 0) ? in.available() : 0;

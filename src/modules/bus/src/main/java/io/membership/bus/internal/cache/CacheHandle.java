@@ -132,7 +132,7 @@ final class CacheHandle implements Cache {
 			discardIfChanged(key, time);
 		}
 		else {
-			recordMiss(new Miss(key, Thread.currentThread().getId()), time);
+			recordMiss(new Miss(key, Thread.currentThread().threadId()), time);
 		}
 	}
 
@@ -149,7 +149,7 @@ final class CacheHandle implements Cache {
 
 	private @Nullable Long takeMissTime(Object key) {
 		synchronized (this.missTimes) {
-			Long time = this.missTimes.remove(new Miss(key, Thread.currentThread().getId()));
+			Long time = this.missTimes.remove(new Miss(key, Thread.currentThread().threadId()));
 			return (time != null) ? time : this.missTimes.remove(new Miss(key, ANY_THREAD));
 		}
 	}
