@@ -79,6 +79,18 @@ class SeedEvidenceTests {
 		assertThat(state(member)).isEqualTo(expected);
 	}
 
+	/** The simulator splits half of all replies, which can separate the trailer. */
+	@Test
+	void aRefusalWithoutItsTrailerDoesNotChangeWhoseItIs() {
+		InetSocketAddress foreign = established("billing", WRONG).address();
+		List<SimulatedMember> members = Stream.generate(this::unusedAddress)
+			.limit(20)
+			.map((own) -> startAt(own, "orders", "", listing(own, foreign)))
+			.toList();
+		advance(12);
+		assertThat(members).allMatch((member) -> state(member) == ArrivalState.FIRST);
+	}
+
 	@Test
 	void anotherApplicationAtAStaleAddressBlocksNoColdStart() {
 		InetSocketAddress stale = established("billing", WRONG).address();

@@ -105,8 +105,10 @@ public final class JoinEvidence {
 		String peer = Addresses.format(address);
 		Advice advice = RefusalAdvice.of(cause, peer, this.context.config());
 		if (cause instanceof FrameRefusedException refusal && RefusalAdvice.isMismatch(cause)) {
-			record(address, this.context.isOwnApplication(refusal.application()) ? Kind.OWN_APPLICATION_REFUSES
-					: Kind.OTHER_APPLICATION_REFUSES, advice);
+			// The hash is missing whenever TCP delivers it apart from the refusal.
+			boolean other = (refusal.application() == 0) ? is(address, Kind.OTHER_APPLICATION_REFUSES::equals)
+					: !this.context.isOwnApplication(refusal.application());
+			record(address, other ? Kind.OTHER_APPLICATION_REFUSES : Kind.OWN_APPLICATION_REFUSES, advice);
 		}
 		else if (cause instanceof StateMerger.VetoException || (cause instanceof FrameRefusedException refusal
 				&& refusal.application() == FrameRefusedException.SEARCHING)) {
