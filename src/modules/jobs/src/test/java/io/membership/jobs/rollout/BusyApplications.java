@@ -34,8 +34,8 @@ final class BusyApplications {
 		InternalSimulation.of(simulation).decorateTransports((factory) -> (options) -> decorate(factory.bind(options)));
 	}
 
-	void keepBusy(Instance instance, Duration length) {
-		this.busyUntil.put(instance.address(), this.simulation.now().plus(length));
+	void keepBusy(InetSocketAddress address, Duration length) {
+		this.busyUntil.put(address, this.simulation.now().plus(length));
 	}
 
 	private Transport decorate(Transport transport) {

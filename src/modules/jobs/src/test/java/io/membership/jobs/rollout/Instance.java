@@ -25,6 +25,8 @@ final class Instance {
 
 	}
 
+	static final String APPLICATION = "orders";
+
 	static final List<String> JOBS = List.of("job-0", "job-1", "job-2", "job-3");
 
 	private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
@@ -32,6 +34,8 @@ final class Instance {
 	final SimulatedMember member;
 
 	final Store store;
+
+	final Settings settings;
 
 	/** Whether its settings differ from the cluster's. */
 	final boolean mismatched;
@@ -44,18 +48,27 @@ final class Instance {
 
 	private final SimulatedScheduler scheduler;
 
+	private final CompletableFuture<?> gone = new CompletableFuture<>();
+
+	private Duration timeToOpen = Duration.ZERO;
+
 	private Phase phase = Phase.STARTING;
 
 	/** Starts the member. */
-	Instance(SimulatedCluster cluster, Oracle oracle, String name, Store.Kind kind,
-			UnaryOperator<MemberlistConfig> settings, boolean mismatched) {
-		this.cluster = cluster;
-		this.oracle = oracle;
-		this.mismatched = mismatched;
+	Instance(Deployment deployment, String name, InetSocketAddress address, Settings settings) {
+		this.cluster = deployment.cluster;
+		this.oracle = deployment.oracle;
+		this.settings = settings;
+		this.mismatched = !settings.equals(deployment.settings);
+		Store.Kind kind = deployment.kind;
 		this.store = kind.factory.get();
-		this.member = kind.usesSerf ? cluster.start(name, (config) -> config.withMemberlist(settings))
-				: cluster.startMemberlist(name, cluster.simulation().nextAddress(), settings, this.store.delegates());
+		UnaryOperator<MemberlistConfig> configure = (config) -> deployment.seeds.applyTo(settings.applyTo(config),
+				address);
+		this.member = kind.usesSerf
+				? this.cluster.create(name, address, (config) -> config.withMemberlist(configure)).start()
+				: this.cluster.startMemberlist(name, address, configure, this.store.delegates());
 		this.node = new LocalNode(kind.usesSerf ? this.member.cluster() : this.member.memberlist());
+		this.node.memberlist().setApplicationName(APPLICATION);
 		Coordination coordination = Coordination.of(this.node.membership(), QuorumConfig.DEFAULT);
 		// As the guard does before the member starts
 		coordination.lastRun(JOBS.get(0));
@@ -68,8 +81,10 @@ final class Instance {
 	 * @param timeToOpen how long other beans take before the store is opened
 	 * @param schedulesEarly whether the jobs do not wait for the startup, as with
 	 * {@code wait-for-join=0s}
+	 * @param onFailure runs if the startup fails
 	 */
-	void start(Duration timeToOpen, boolean schedulesEarly) {
+	void start(Duration timeToOpen, boolean schedulesEarly, Runnable onFailure) {
+		this.timeToOpen = timeToOpen;
 		if (schedulesEarly) {
 			scheduleJobs();
 		}
@@ -78,16 +93,18 @@ final class Instance {
 			.thenCompose((attempted) -> after(timeToOpen))
 			.thenCompose((elapsed) -> CompletableFuture.allOf(this.store.open(this.node),
 					this.node.memberlist().onArrival(ArrivalSteps::whenDecided)))
-			.whenComplete((started, failure) -> outsideOfMember(() -> onStartupEnded(failure, !schedulesEarly)));
+			.whenComplete(
+					(started, failure) -> outsideOfMember(() -> onStartupEnded(failure, !schedulesEarly, onFailure)));
 	}
 
-	private void onStartupEnded(Throwable failure, boolean scheduleJobs) {
+	private void onStartupEnded(Throwable failure, boolean scheduleJobs, Runnable onFailure) {
 		if (this.phase != Phase.STARTING) {
 			return;
 		}
 		if (failure != null) {
 			this.oracle.onFailed(this, failure);
 			stop();
+			onFailure.run();
 			return;
 		}
 		this.phase = Phase.READY;
@@ -114,13 +131,28 @@ final class Instance {
 			.orElse(CompletableFuture.completedFuture(null));
 		ended(announced).thenCompose((done) -> ended(this.node.leave(LEAVE_TIMEOUT)))
 			.thenCompose((done) -> ended(this.node.membership().shutdown()))
-			.thenRun(() -> this.phase = Phase.GONE);
+			.thenRun(() -> {
+				this.phase = Phase.GONE;
+				this.gone.complete(null);
+			});
+	}
+
+	/** Completes when a graceful stop has ended. */
+	CompletableFuture<?> whenGone() {
+		return this.gone;
 	}
 
 	void crash() {
 		this.phase = Phase.GONE;
 		this.member.crash();
 		this.oracle.onCrashed(this);
+	}
+
+	/**
+	 * A delegate makes the other beans wait for the search, instead of overlapping it.
+	 */
+	Duration timeAfterArrival() {
+		return (this.store instanceof DelegateStore) ? this.timeToOpen : Duration.ZERO;
 	}
 
 	boolean is(Phase phase) {

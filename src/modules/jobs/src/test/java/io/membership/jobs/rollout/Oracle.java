@@ -8,19 +8,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 
 import io.membership.jobs.rollout.Instance.Phase;
 import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.simulation.cluster.SimulatedMember;
 
 /**
  * Judges a rollout while it runs:
  * <ul>
- * <li>An instance with mismatched settings never becomes ready, and any other one does.
+ * <li>An instance with mismatched settings never becomes ready.
+ * <li>Any other one fails only if a fault has kept it waiting for the minute, or an
+ * established member with wrong settings has locked it out.
+ * <li>A cold start whose sources answer takes only the grace.
+ * <li>A plain application starts after its first attempt, whatever its peers do.
  * <li>An instance that becomes ready has every write that all instances had before.
  * <li>Every acknowledged write survives.
  * <li>No trigger runs twice, and the jobs still run at the end.
  * </ul>
- * The only excuse is a crash, and {@link #onCrashed} says for what.
+ * The only other excuse is a crash, and {@link #onCrashed} says for what.
  */
 final class Oracle {
 
@@ -28,6 +34,15 @@ final class Oracle {
 	private static final Duration REPORT_TIME = Duration.ofSeconds(1);
 
 	private static final Duration CONVERGENCE_TIME = Duration.ofMinutes(2);
+
+	/** The grace, and the time for a last attempt. */
+	private static final Duration COLD_START_TIME = Duration.ofSeconds(13);
+
+	/** Just above the timeout of the first attempt. */
+	private static final Duration PLAIN_START_TIME = Duration.ofMillis(5_100);
+
+	/** The minute, less the time to notice that a fault has ended. */
+	private static final Duration TOLERATED_WAIT = Duration.ofSeconds(55);
 
 	private final SimulatedCluster cluster;
 
@@ -44,6 +59,17 @@ final class Oracle {
 
 	/** The instances that were starting when the last ready one crashed. */
 	private final List<Instance> orphans = new ArrayList<>();
+
+	private final Map<Instance, Duration> startTimes = new HashMap<>();
+
+	/** Instances that start before this time may fail. */
+	private Duration excusedUntil = Duration.ZERO;
+
+	private final List<String> foreignSeeds = new ArrayList<>();
+
+	private Duration seedsHiddenUntil = Duration.ZERO;
+
+	private boolean coldStart;
 
 	private Duration disturbedFrom = Duration.ZERO;
 
@@ -65,6 +91,19 @@ final class Oracle {
 			this.acknowledged.addAll(common);
 		}
 		this.instances.add(instance);
+		this.startTimes.put(instance, this.cluster.now());
+	}
+
+	void onPlainStarted(SimulatedMember member, CompletableFuture<?> startup) {
+		this.cluster.simulation().after(PLAIN_START_TIME, () -> {
+			require(startup.isDone(), member + " is still waiting, although it is a plain application");
+			require(!startup.isCompletedExceptionally(), member + " has failed, although it is a plain application");
+		});
+	}
+
+	/** Sets whether a cold start is in progress that has no reason to wait. */
+	void setColdStart(boolean coldStart) {
+		this.coldStart = coldStart;
 	}
 
 	void onReady(Instance instance) {
@@ -72,11 +111,43 @@ final class Oracle {
 		require(!instance.mismatched, instance + " is ready, although its settings differ");
 		Set<Integer> missing = missing(this.replicated, instance);
 		require(missing.isEmpty(), instance + " is ready without the writes " + missing);
+		Duration time = this.cluster.now().minus(this.startTimes.get(instance)).minus(instance.timeAfterArrival());
+		require(!this.coldStart || time.compareTo(COLD_START_TIME) <= 0,
+				"The cold start of " + instance + " took " + Story.format(time));
 	}
 
 	void onFailed(Instance instance, Throwable failure) {
 		this.story.add(instance + " fails to start");
-		require(instance.mismatched || this.orphans.contains(instance), instance + " has failed to start: " + failure);
+		Duration start = this.startTimes.get(instance);
+		boolean misattributed = start.compareTo(this.seedsHiddenUntil) < 0
+				&& this.foreignSeeds.stream().anyMatch(failure.toString()::contains);
+		boolean excused = this.orphans.contains(instance) || start.compareTo(this.excusedUntil) < 0 || misattributed;
+		require(instance.mismatched || excused, instance + " has failed to start: " + failure);
+	}
+
+	/** Excuses the failure of the instances that a fault keeps waiting for the minute. */
+	void onWaitImposed(Duration length) {
+		this.excusedUntil = this.cluster.now().plus(length).minus(TOLERATED_WAIT);
+	}
+
+	/**
+	 * Excuses the failure of the instances that meet a misconfigured, established one.
+	 */
+	void onLockedOut(Duration length) {
+		this.excusedUntil = this.cluster.now().plus(length);
+	}
+
+	void onForeignSeedAdded(SimulatedMember foreign) {
+		this.foreignSeeds.add(foreign.joinAddress());
+	}
+
+	/**
+	 * Excuses a failure because of a foreign seed that was hidden for most of the search.
+	 * The simulator splits even the smallest write, so the few refusals that are left can
+	 * all lose the trailer that names their application.
+	 */
+	void onSeedsHidden(Duration length) {
+		this.seedsHiddenUntil = this.cluster.now().plus(length);
 	}
 
 	void onAcknowledged(int key) {

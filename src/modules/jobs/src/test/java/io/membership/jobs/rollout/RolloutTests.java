@@ -15,14 +15,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Plays random {@linkplain Rollout rollouts} in virtual time. {@code -Drollout.seeds=500}
- * plays more, and {@code -Drollout.start=N} other ones. A failure prints the story of its
- * seed, and {@code -Drollout.timeline=true} adds the member events. To cover another kind
- * of store, implement {@link Store} and add it to {@link Store.Kind}.
+ * plays more, and {@code -Drollout.start=N -Drollout.seeds=1} replays one. A failure
+ * prints the story of its seed, and {@code -Drollout.timeline=true} adds the member
+ * events. To cover another kind of store, implement {@link Store} and add it to
+ * {@link Store.Kind}.
  * <p>
- * Whatever the seeds, the size of the state, and the surge, all of these must hold:
+ * The {@link Faults} are stale and foreign seeds, failing and cached lookups, paused
+ * seeds, slow stores, and broken or half-open networks. Some instances have wrong
+ * settings, and other applications run beside them. A protection can stop correct work,
+ * so the oracle has two halves. Every correct instance serves:
+ * <ul>
+ * <li>An instance with the right settings becomes ready. It may fail first only if a
+ * fault lasts for the minute, or a misconfigured member was established before it. Its
+ * supervisor then restarts it, and it serves once the fault has ended.
+ * <li>A cold start whose sources answer takes at most 3 seconds more than the grace.
+ * <li>A plain application, which has neither a store nor jobs, never fails to start.
+ * </ul>
+ * And no instance does harm:
  * <ul>
  * <li>An instance with a mismatched cluster name or key never becomes ready or runs a
- * job, and any other instance becomes ready.
+ * job.
  * <li>An instance that becomes ready has every write that all instances had before it
  * started.
  * <li>Every acknowledged write survives. On a channel, that is every call of
@@ -53,16 +65,6 @@ class RolloutTests {
 	@MethodSource("seeds")
 	void manyRolloutsKeepEveryWriteAndRepeatNoTrigger(long seed) {
 		new Rollout(seed, ALL_KINDS).play();
-	}
-
-	/** A missing key with a slow local state, and a flush of a deferred change. */
-	@Tag("ci")
-	@ParameterizedTest(name = "seed {0}")
-	@ValueSource(longs = { 69, 173 })
-	void rareRolloutsKeepEveryWriteAndRepeatNoTrigger(long seed) {
-		// With other kinds to pick from, these seeds would tell other stories.
-		new Rollout(seed, List.of(Kind.DELEGATE, Kind.CHANNEL, Kind.CHANNEL_WITH_DIGEST, Kind.CHANNEL_WITHOUT_SERF))
-			.play();
 	}
 
 	@ParameterizedTest

@@ -2,7 +2,6 @@ package io.membership.jobs.rollout;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 
 import io.membership.Keyring;
 import io.membership.gossip.MemberlistConfig;
@@ -11,36 +10,52 @@ import io.membership.gossip.MemberlistConfig;
  * The settings that all members of a cluster must share.
  *
  * @param clusterName empty for none
- * @param key the number of the encryption key, or 0 for none
+ * @param keys the numbers of the encryption keys, the primary one first
  */
-record Settings(String clusterName, int key) {
+record Settings(String clusterName, List<Integer> keys) {
 
-	static Settings random(Random random) {
-		return new Settings(random.nextBoolean() ? "orders" : "", random.nextInt(4) / 3);
+	static Settings random(Dice dice) {
+		return new Settings(dice.oneIn(2) ? "orders" : "", dice.oneIn(3) ? List.of(1) : List.of());
 	}
 
-	/** Returns settings in which the name or the key was added, changed, or removed. */
-	Settings mistyped(Random random) {
-		boolean removed = random.nextBoolean();
-		return random.nextBoolean() ? new Settings((removed && !this.clusterName.isEmpty()) ? "" : "order", this.key)
-				: new Settings(this.clusterName, (removed && this.key != 0) ? 0 : 2);
+	/**
+	 * Returns settings in which the name or the key was added, changed, or removed, or in
+	 * which a key rotation has skipped its first step.
+	 */
+	Settings mistyped(Dice dice) {
+		if (!this.keys.isEmpty() && dice.oneIn(3)) {
+			return withKeys(2, this.keys.getFirst());
+		}
+		boolean removed = dice.oneIn(2);
+		if (dice.oneIn(2)) {
+			return new Settings((removed && !this.clusterName.isEmpty()) ? "" : "order", this.keys);
+		}
+		return (removed && !this.keys.isEmpty()) ? withKeys() : withKeys(2);
 	}
 
 	/** Returns the settings of an unrelated cluster. */
-	Settings foreign(Random random) {
-		return random.nextBoolean() ? new Settings("billing", this.key) : new Settings(this.clusterName, 3);
+	Settings foreign(Dice dice) {
+		return dice.oneIn(2) ? new Settings("billing", this.keys) : withKeys(3);
+	}
+
+	Settings withKeys(Integer... keys) {
+		return new Settings(this.clusterName, List.of(keys));
 	}
 
 	MemberlistConfig applyTo(MemberlistConfig config) {
-		byte[] bytes = new byte[16];
-		Arrays.fill(bytes, (byte) this.key);
-		Keyring keyring = Keyring.of((this.key != 0) ? List.of(bytes) : List.of());
+		Keyring keyring = Keyring.of(this.keys.stream().map(Settings::bytesOf).toList());
 		return config.withLabel(this.clusterName).withEncryption((encryption) -> encryption.withKeyring(keyring));
+	}
+
+	private static byte[] bytesOf(int key) {
+		byte[] bytes = new byte[16];
+		Arrays.fill(bytes, (byte) key);
+		return bytes;
 	}
 
 	@Override
 	public String toString() {
-		return "the name '" + this.clusterName + "' and " + ((this.key != 0) ? "key " + this.key : "no key");
+		return "the name '" + this.clusterName + "' and the keys " + this.keys;
 	}
 
 }
