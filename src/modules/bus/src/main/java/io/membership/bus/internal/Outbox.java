@@ -18,7 +18,6 @@ import io.membership.channel.internal.topic.Topic;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.cluster.Cluster;
 import io.membership.gossip.ArrivalState;
-import io.membership.internal.spi.ArrivalSteps;
 import io.membership.internal.spi.BacklogCounter;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.InternalMemberlist;
@@ -83,6 +82,8 @@ final class Outbox {
 
 	private final CompletableFuture<@Nullable Void> closeCompleted = new CompletableFuture<>();
 
+	private final CompletableFuture<@Nullable Void> receiversKnown = new CompletableFuture<>();
+
 	/** Confined to the event loop. */
 	private @Nullable Topic topic;
 
@@ -97,7 +98,7 @@ final class Outbox {
 
 	private boolean holding = true;
 
-	private boolean hasAcceptedMessage;
+	private volatile boolean hasAcceptedMessage;
 
 	private volatile boolean hasSeenPeer;
 
@@ -121,26 +122,21 @@ final class Outbox {
 		CompletableFuture<?> peer = memberlist.onArrival((arrival) -> arrival.whenPresent(2))
 			.thenRun(() -> this.hasSeenPeer = true);
 		// The first peers may be newcomers too, so keep the messages for the cluster.
-		CompletableFuture<?> established = memberlist
-			.onArrival((arrival) -> arrival.whenEstablished().thenRun(() -> opened.setRetaining(false)));
-		CompletableFuture.anyOf(peer, established).thenRun(() -> runWithLock(this::releaseHeldMessages));
+		CompletableFuture<?> searchEnded = memberlist.onArrival((arrival) -> arrival.whenDecided()
+			.handle((state, failure) -> null)
+			.thenRun(() -> opened.setRetaining(false)));
+		CompletableFuture.anyOf(peer, searchEnded).thenRun(() -> runWithLock(this::releaseHeldMessages));
+		searchEnded.whenComplete((done, failure) -> this.receiversKnown.complete(null));
+		this.runtime.schedule(memberlist.config().seeds().grace().toNanos(), () -> this.receiversKnown.complete(null));
 	}
 
 	/**
 	 * Completes when the messages so far need not wait for the cluster any longer. A peer
-	 * is not enough for that, because it may be a newcomer too. Never fails.
+	 * is not enough for that, because it may be a newcomer too. The search can outlast its
+	 * grace period, but this wait does not. Never fails.
 	 */
 	CompletableFuture<?> whenReceiversKnown() {
-		this.lock.lock();
-		try {
-			if (!this.hasAcceptedMessage || this.cluster.memberlist().arrivalState().isEstablished()) {
-				return CompletableFuture.completedFuture(null);
-			}
-		}
-		finally {
-			this.lock.unlock();
-		}
-		return this.cluster.memberlist().onArrival(ArrivalSteps::whenDecided).handle((state, failure) -> null);
+		return this.hasAcceptedMessage ? this.receiversKnown.copy() : CompletableFuture.completedFuture(null);
 	}
 
 	/** Queues a message; returns {@code false} if there was no room in time. */
@@ -224,7 +220,8 @@ final class Outbox {
 			if (!this.closed) {
 				this.closed = true;
 				this.notFull.signalAll();
-				releaseHeldMessages();
+				this.holding = false;
+				startDraining();
 				this.runtime.execute(() -> Objects.requireNonNull(this.topic).close());
 			}
 		});
@@ -251,8 +248,10 @@ final class Outbox {
 	}
 
 	private void releaseHeldMessages() {
-		this.holding = false;
-		startDraining();
+		if (this.holding) {
+			this.holding = false;
+			startDraining();
+		}
 	}
 
 	private void startDraining() {

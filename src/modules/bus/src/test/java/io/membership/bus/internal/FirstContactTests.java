@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.InitializingBean;
@@ -106,6 +107,47 @@ class FirstContactTests implements MessageChannel.Receiver {
 		shutDown(channel);
 		assertThat(this.world.now().minus(start)).isBetween(Duration.ofSeconds(10), Duration.ofSeconds(12));
 		assertThat(output).containsOnlyOnce(WARNING).contains("Shutting down with 2 remote events");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0, 10", "7, 10", "30, 30", "90, 90" })
+	void aJobWhoseSeedSourceFailsWaitsOnlyUntilItsGracePeriodEnds(int runsFor, int endsAt, CapturedOutput output) {
+		MessageChannel channel = startJobWithFailingSource();
+		Duration start = this.world.now();
+		this.world.advance(Duration.ofSeconds(runsFor));
+		channel.send(new byte[1]);
+		this.world.await(channel.whenReceiversKnown());
+		shutDown(channel);
+		assertThat(this.world.now().minus(start).toSeconds()).isBetween((long) endsAt, endsAt + 1L);
+		assertThat(output).containsOnlyOnce(WARNING);
+	}
+
+	@Test
+	void messagesAreKeptWhileASeedSourceFailsButOnlyUntilTheSearchEnds() {
+		MessageChannel channel = startJobWithFailingSource();
+		MemberlistMetrics metrics = InternalMemberlist.of(this.job.memberlist()).metrics();
+		this.world.advance(Duration.ofSeconds(1));
+		long bytes = metrics.broadcastQueueBytes();
+		channel.send(new byte[1000]);
+		this.world.advance(Duration.ofSeconds(40));
+		assertThat(metrics.broadcastQueueBytes()).isGreaterThanOrEqualTo(bytes + 1000);
+		this.world.advance(Duration.ofSeconds(40));
+		assertThat(metrics.broadcastQueueBytes()).isLessThanOrEqualTo(bytes);
+	}
+
+	@Test
+	void aMemberThatNeverFindsItsClusterNeitherBlocksItsPublishersNorGrows() {
+		MessageChannel channel = startJobWithFailingSource();
+		MemberlistMetrics metrics = InternalMemberlist.of(this.job.memberlist()).metrics();
+		for (int second = 0; second < 120; second++) {
+			assertThat(channel.offer(new byte[200_000])).as("after %s seconds", second).isTrue();
+			this.job.cluster().publish("changed", new byte[100], false);
+			this.world.advance(Duration.ofSeconds(1));
+			assertThat(metrics.broadcastQueueBytes()).isLessThan(1024 * 1024);
+		}
+		Duration start = this.world.now();
+		shutDown(channel);
+		assertThat(this.world.now().minus(start)).isLessThan(Duration.ofSeconds(2));
 	}
 
 	@Test
@@ -207,6 +249,14 @@ class FirstContactTests implements MessageChannel.Receiver {
 		this.job = this.world.start("job", (config) -> config
 			.withMemberlist((gossip) -> gossip.withSeeds((seeds) -> seeds.withAddresses(List.of(seed)))));
 		this.world.simulation().network().partition(Set.of(this.job.address()));
+		return MessageChannel.open("messages", this.job.cluster(), this);
+	}
+
+	private MessageChannel startJobWithFailingSource() {
+		this.job = this.world.start("job",
+				(config) -> config.withMemberlist((gossip) -> gossip.withSeeds((seeds) -> seeds.withProvider(() -> {
+					throw new IllegalStateException("The database is down");
+				}))));
 		return MessageChannel.open("messages", this.job.cluster(), this);
 	}
 
