@@ -71,6 +71,11 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	}
 
 	@Bean
+	RefusalCheckLifecycle membershipRefusalCheckLifecycle(ClusterRuntime runtime) {
+		return new RefusalCheckLifecycle(runtime);
+	}
+
+	@Bean
 	RemoteEventsCheck membershipRemoteEventsCheck(ApplicationContext context, RemoteEventsProperties properties) {
 		return new RemoteEventsCheck(context, RemoteEventPackages.of(properties.packages(), context));
 	}
