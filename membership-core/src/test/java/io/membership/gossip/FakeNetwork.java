@@ -22,7 +22,7 @@ public final class FakeNetwork implements HostNetwork {
 	public @Nullable String podIp;
 
 	/** The number of upcoming lookups that fail, as they do without file descriptors. */
-	int failingLookups;
+	public int failingLookups;
 
 	public FakeNetwork link(String name, int index, String... addresses) {
 		this.links.add(new Link(name, index, Arrays.stream(addresses).map(FakeNetwork::ip).toList()));

@@ -7,7 +7,9 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 import io.membership.internal.InterfaceAddresses;
 import io.membership.internal.runtime.HostNetwork;
@@ -53,6 +55,11 @@ final class SystemNetwork implements HostNetwork {
 			// address family.
 			return null;
 		}
+	}
+
+	@Override
+	public void awaitChange(Duration time) {
+		LockSupport.parkNanos(time.toNanos());
 	}
 
 	@Override

@@ -2,6 +2,7 @@ package io.membership.internal.runtime;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,13 @@ public interface HostNetwork {
 	 * @return the value, or {@code null} if it is not set
 	 */
 	@Nullable String podIp();
+
+	/**
+	 * Gives the network time to change. Returns immediately if the thread is interrupted.
+	 * @param time the longest time to block
+	 */
+	default void awaitChange(Duration time) {
+	}
 
 	/**
 	 * Returns whether an address is one of this machine's own.

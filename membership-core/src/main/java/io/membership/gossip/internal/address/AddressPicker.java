@@ -4,6 +4,7 @@ import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -38,6 +39,8 @@ record AddressPicker(HostNetwork network) {
 	private static final Pattern VIRTUAL_INTERFACE_NAME = Pattern
 		.compile("(docker|br-|virbr|cni|podman|veth|lxc|lxdbr|flannel|cali|kube|vmnet|vboxnet|vEthernet).*");
 
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
 	/**
 	 * Picks an address.
 	 * @param bound the wildcard address that the member is bound to
@@ -54,6 +57,32 @@ record AddressPicker(HostNetwork network) {
 			choice = pickByDefaultRoute(ipv4Only);
 		}
 		return (choice != null) ? choice : pickFromInterfaces(ipv4Only);
+	}
+
+	/**
+	 * Waits until this machine has a network, because a member keeps its address for its
+	 * whole run. An interrupt ends the wait.
+	 */
+	void awaitNetwork(InetAddress bound, Collection<InetSocketAddress> seeds, Duration timeout) {
+		if (this.network == HostNetwork.NONE || timeout.isZero() || hasNetwork(bound, seeds)) {
+			return;
+		}
+		logger.info("This machine has no network yet. Waiting up to {} seconds for an address to advertise",
+				timeout.toSeconds());
+		long polls = timeout.dividedBy(POLL_INTERVAL);
+		while (polls-- > 0 && !hasNetwork(bound, seeds)) {
+			this.network.awaitChange(POLL_INTERVAL);
+		}
+	}
+
+	boolean hasNetwork(InetAddress bound, Collection<InetSocketAddress> seeds) {
+		boolean ipv4Only = bound instanceof Inet4Address;
+		return this.network.interfaces()
+			.stream()
+			.filter((link) -> !VIRTUAL_INTERFACE_NAME.matcher(link.name()).matches())
+			.flatMap((link) -> link.addresses().stream())
+			.anyMatch((address) -> isAdvertisable(address, ipv4Only)) || pickByRouteToSeeds(ipv4Only, seeds) != null
+				|| pickByDefaultRoute(ipv4Only) != null;
 	}
 
 	private @Nullable Choice pickPodIp(boolean ipv4Only) {

@@ -26,7 +26,9 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 
 	/**
 	 * Chooses the address to advertise: the configured one, else the bound one, else, if
-	 * that is a wildcard, an address of this machine (see {@link AddressPicker}).
+	 * that is a wildcard, an address of this machine (see {@link AddressPicker}). If the
+	 * seeds are on other hosts and this one has no network yet, blocks for up to the grace
+	 * period.
 	 * @param bound the address that the transport is bound to
 	 * @param network the network of this machine
 	 * @param seeds finds the addresses of seeds; called only if the choice depends on it
@@ -39,7 +41,12 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 			address = bound.getAddress();
 			reason = "bind-address";
 			if (address.isAnyLocalAddress()) {
-				AddressPicker.Choice choice = new AddressPicker(network).pick(address, seeds.get());
+				AddressPicker picker = new AddressPicker(network);
+				Collection<InetSocketAddress> resolved = seeds.get();
+				if (expectsOtherHosts(config)) {
+					picker.awaitNetwork(address, resolved, config.seeds().grace());
+				}
+				AddressPicker.Choice choice = picker.pick(address, resolved);
 				address = choice.address();
 				reason = choice.reason();
 			}
@@ -51,6 +58,11 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 		// Drop the host name that the address may have been resolved from.
 		InetAddress unnamed = InetAddress.getByAddress(address.getAddress());
 		return new LocalAddress(new InetSocketAddress(unnamed, port), bound, reason, network);
+	}
+
+	private static boolean expectsOtherHosts(MemberlistConfig config) {
+		return config.seeds().provider() != null
+				|| config.seeds().addresses().stream().anyMatch((seed) -> Exposure.loopbackAddressOf(seed) == null);
 	}
 
 	/** Returns the raw advertised IP address. */

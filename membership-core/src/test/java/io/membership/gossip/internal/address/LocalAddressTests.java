@@ -3,6 +3,7 @@ package io.membership.gossip.internal.address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.List;
 
 import io.membership.ConfigException;
@@ -55,6 +56,38 @@ class LocalAddressTests {
 			assertThatCode(() -> SettingRules.check(config.withBindAddress(ip("::")).withAdvertiseAddress(ip(told))))
 				.doesNotThrowAnyException();
 		}
+	}
+
+	@Test
+	void aMemberWithSeedsOnOtherHostsWaitsForItsHostToGetAnAddress() throws UnknownHostException {
+		assertThat(chooseWithLateAddress(Duration.ofSeconds(10), "10.20.30.2")).isEqualTo(ip("10.20.30.1"));
+	}
+
+	@Test
+	void aHostWithoutAnAddressDelaysNoOtherMemberAndNoneBeyondTheGracePeriod() throws UnknownHostException {
+		assertThat(chooseWithLateAddress(Duration.ofDays(1))).isEqualTo(ip("127.0.0.1"));
+		assertThat(chooseWithLateAddress(Duration.ofDays(1), "localhost:7947")).isEqualTo(ip("127.0.0.1"));
+		assertThat(chooseWithLateAddress(Duration.ZERO, "10.20.30.2")).isEqualTo(ip("127.0.0.1"));
+	}
+
+	@Test
+	void theBridgeOfAContainerRuntimeIsNoNetworkUnlessItLeadsToASeed() {
+		FakeNetwork network = new FakeNetwork().link("docker0", 2, "172.17.0.1");
+		List<InetSocketAddress> seeds = List.of(new InetSocketAddress("172.17.0.2", 7946));
+		InetAddress wildcard = FakeNetwork.ip("0.0.0.0");
+		assertThat(new AddressPicker(network).hasNetwork(wildcard, seeds)).isFalse();
+		assertThat(new AddressPicker(network.route("172.17.0.2", "172.17.0.1")).hasNetwork(wildcard, seeds)).isTrue();
+	}
+
+	private static InetAddress chooseWithLateAddress(Duration grace, String... seeds) throws UnknownHostException {
+		FakeNetwork network = new FakeNetwork().link("eth0", 2, "10.20.30.1");
+		network.failingLookups = 3;
+		MemberlistConfig config = MemberlistConfig.lan("a")
+			.withEncryption((encryption) -> encryption.withRequired(false))
+			.withSeeds((defaults) -> defaults.withAddresses(List.of(seeds)).withGrace(grace));
+		return LocalAddress.choose(config, new InetSocketAddress("0.0.0.0", 7946), network, List::of)
+			.advertised()
+			.getAddress();
 	}
 
 	private static LocalAddress choose(NetworkConfig config, String bound) throws UnknownHostException {

@@ -366,8 +366,11 @@ final class CatchUp {
 		return new ArrivalException(
 				"The state of channel '" + this.exchange.channelName() + "' has not arrived " + when + " from "
 						+ SafeText.of(this.search.pendingMembers().toString()) + ".",
-				this.exchange.adviseOnSize() + " Otherwise, see the logs of both sides for a state that fails "
-						+ "or blocks, and check that they can open TCP connections to each other.");
+				this.host.isUnreachable()
+						? "Other members cannot reach this member at its advertised address. Start the application "
+								+ "after its host has a network address, or set membership.advertise-address."
+						: this.exchange.adviseOnSize() + " Otherwise, see the logs of both sides for a state that "
+								+ "fails or blocks, and check that they can open TCP connections to each other.");
 	}
 
 }
