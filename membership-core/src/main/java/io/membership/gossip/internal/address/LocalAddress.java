@@ -27,8 +27,8 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 	/**
 	 * Chooses the address to advertise: the configured one, else the bound one, else, if
 	 * that is a wildcard, an address of this machine (see {@link AddressPicker}). If the
-	 * seeds are on other hosts and this one has no network yet, blocks for up to the grace
-	 * period.
+	 * seeds are on other hosts and this one has no network yet, blocks for up to the
+	 * grace period.
 	 * @param bound the address that the transport is bound to
 	 * @param network the network of this machine
 	 * @param seeds finds the addresses of seeds; called only if the choice depends on it

@@ -26,7 +26,8 @@ final class RefusalCheckLifecycle extends MembershipLifecycle {
 	@Override
 	public void start() {
 		if (this.runtime.waitsForJoin()) {
-			this.runtime.awaitDuringStartup(this.runtime.cluster().memberlist().onArrival(ArrivalSteps::whenNotRefused));
+			this.runtime
+				.awaitDuringStartup(this.runtime.cluster().memberlist().onArrival(ArrivalSteps::whenNotRefused));
 		}
 		this.running = true;
 	}

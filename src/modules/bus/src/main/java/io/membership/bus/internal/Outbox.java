@@ -132,8 +132,8 @@ final class Outbox {
 
 	/**
 	 * Completes when the messages so far need not wait for the cluster any longer. A peer
-	 * is not enough for that, because it may be a newcomer too. The search can outlast its
-	 * grace period, but this wait does not. Never fails.
+	 * is not enough for that, because it may be a newcomer too. The search can outlast
+	 * its grace period, but this wait does not. Never fails.
 	 */
 	CompletableFuture<?> whenReceiversKnown() {
 		return this.hasAcceptedMessage ? this.receiversKnown.copy() : CompletableFuture.completedFuture(null);
