@@ -1,17 +1,15 @@
 package io.membership.channel;
 
-import java.util.concurrent.atomic.AtomicLongArray;
-
 /**
  * Counters of a {@link StateChannel}, which are not reset when the channel is closed and
- * reopened. Thread-safe.
+ * reopened. Thread-safe, and not intended to be implemented by applications.
  *
  * @since 0.1.0
  */
-public final class ChannelMetrics {
+public interface ChannelMetrics {
 
 	/** The available counters. */
-	public enum Counter {
+	enum Counter {
 
 		/**
 		 * Bytes of changes and exchanges sent. A change counts once for each member;
@@ -41,25 +39,18 @@ public final class ChannelMetrics {
 
 	}
 
-	private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
-
-	ChannelMetrics() {
-	}
-
 	/**
 	 * Returns the value of a counter.
 	 * @param counter the counter
 	 * @return the count since this member first opened the channel
 	 */
-	public long count(Counter counter) {
-		return this.counters.get(counter.ordinal());
-	}
+	long count(Counter counter);
 
 	/**
 	 * Returns the number of bytes sent so far.
 	 * @return the number of bytes
 	 */
-	public long bytesSent() {
+	default long bytesSent() {
 		return count(Counter.BYTES_SENT);
 	}
 
@@ -67,16 +58,8 @@ public final class ChannelMetrics {
 	 * Returns the number of bytes received so far.
 	 * @return the number of bytes
 	 */
-	public long bytesReceived() {
+	default long bytesReceived() {
 		return count(Counter.BYTES_RECEIVED);
-	}
-
-	void increment(Counter counter) {
-		this.counters.incrementAndGet(counter.ordinal());
-	}
-
-	void add(Counter counter, long amount) {
-		this.counters.addAndGet(counter.ordinal(), amount);
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.membership.channel;
 
+import io.membership.channel.internal.state.DefaultChannels;
 import io.membership.gossip.Membership;
 
 /**

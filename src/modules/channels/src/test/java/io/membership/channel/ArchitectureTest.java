@@ -3,6 +3,7 @@ package io.membership.channel;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.membership.channel.internal.map.DefaultReplicatedMaps;
+import io.membership.channel.internal.state.DefaultChannels;
 import io.membership.testing.Determinism;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

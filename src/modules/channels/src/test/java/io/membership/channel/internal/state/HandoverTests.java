@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -11,6 +11,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 import ch.qos.logback.classic.Level;
+import io.membership.channel.ChannelMetrics;
+import io.membership.channel.Channels;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.internal.spi.ArrivalException;
 import io.membership.simulation.cluster.SimulatedCluster;

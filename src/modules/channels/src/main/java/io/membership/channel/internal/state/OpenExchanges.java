@@ -1,10 +1,10 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.util.HashMap;
 import java.util.Map;
 
-import io.membership.channel.ChannelMessage.Request;
 import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.channel.internal.state.ChannelMessage.Request;
 import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
@@ -40,11 +40,11 @@ final class OpenExchanges {
 
 	private final NodeRuntime runtime;
 
-	private final ChannelMetrics metrics;
+	private final ChannelCounters metrics;
 
 	private final Map<Long, Waiting> waitingById = new HashMap<>();
 
-	OpenExchanges(NodeRuntime runtime, ChannelMetrics metrics) {
+	OpenExchanges(NodeRuntime runtime, ChannelCounters metrics) {
 		this.runtime = runtime;
 		this.metrics = metrics;
 	}

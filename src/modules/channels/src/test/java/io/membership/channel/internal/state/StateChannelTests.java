@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -14,6 +14,11 @@ import java.util.stream.Stream;
 import ch.qos.logback.classic.Level;
 import io.membership.MemberChange;
 import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.channel.Channels;
+import io.membership.channel.Intruder;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.cluster.ClusterConfig;

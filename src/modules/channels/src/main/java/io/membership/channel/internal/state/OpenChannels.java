@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
@@ -10,6 +10,8 @@ import java.util.function.Function;
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.MemberStatus;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.TopicNetwork;
 import io.membership.channel.internal.topic.Topics;
@@ -78,7 +80,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	}
 
 	/** Opens a channel. Any thread. */
-	Channel open(StateChannelConfig settings, ReplicatedState state, ChannelMetrics metrics) {
+	Channel open(StateChannelConfig settings, ReplicatedState state, ChannelCounters metrics) {
 		checkTagFits();
 		Channel channel = new Channel(this.host, metrics, this.peersWithChannels, settings, state, this::close);
 		// Reserve room for the channels tag before returning, so that tags which the

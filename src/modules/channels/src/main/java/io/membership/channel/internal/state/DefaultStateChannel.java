@@ -1,10 +1,14 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import io.membership.channel.ChannelMetrics;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.SizedState;
 import org.jspecify.annotations.Nullable;
 
@@ -23,14 +27,14 @@ final class DefaultStateChannel implements StateChannel {
 
 	private final ReplicatedState state;
 
-	private final ChannelMetrics metrics;
+	private final ChannelCounters metrics;
 
 	private volatile @Nullable Run latestRun;
 
 	private volatile boolean restarted;
 
 	DefaultStateChannel(DefaultChannels owner, StateChannelConfig config, ReplicatedState state,
-			ChannelMetrics metrics) {
+			ChannelCounters metrics) {
 		this.owner = owner;
 		this.config = config;
 		this.state = state;

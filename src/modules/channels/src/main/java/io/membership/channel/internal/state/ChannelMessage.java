@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;

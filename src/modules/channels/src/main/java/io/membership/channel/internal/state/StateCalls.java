@@ -1,19 +1,20 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
-import io.membership.channel.ChannelMemory.Reservation;
 import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.PagedState;
+import io.membership.channel.internal.state.ChannelMemory.Reservation;
 import io.membership.internal.spi.Mailbox;
 import io.membership.internal.spi.MailboxMetrics;
 import io.membership.internal.spi.NodeRuntime;
@@ -66,7 +67,7 @@ final class StateCalls {
 
 	private final ReplicatedState state;
 
-	private final ChannelMetrics metrics;
+	private final ChannelCounters metrics;
 
 	private final ChannelMemory memory;
 
@@ -82,7 +83,7 @@ final class StateCalls {
 	private volatile int largestDifferenceBytes;
 
 	StateCalls(NodeRuntime runtime, Executor eventLoop, StateChannelConfig config, ReplicatedState state,
-			ChannelMetrics metrics, ChannelMemory memory, RunningListeners running) {
+			ChannelCounters metrics, ChannelMemory memory, RunningListeners running) {
 		this.runtime = runtime;
 		this.eventLoop = eventLoop;
 		this.channelName = config.name();

@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.time.Duration;
 import java.util.Arrays;
@@ -10,10 +10,12 @@ import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.channel.internal.topic.Topics;
-import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.Futures;
 import io.membership.internal.spi.LoopCalls;
 import io.membership.internal.spi.NodeRuntime;
@@ -68,7 +70,7 @@ final class Channel implements Topic.Listener {
 
 	private final StateChannelConfig config;
 
-	private final ChannelMetrics metrics;
+	private final ChannelCounters metrics;
 
 	private final StateCalls stateCalls;
 
@@ -94,7 +96,7 @@ final class Channel implements Topic.Listener {
 
 	private boolean leaving;
 
-	Channel(ExtensionHost context, ChannelMetrics metrics, Map<String, ClusterMember> members,
+	Channel(ExtensionHost context, ChannelCounters metrics, Map<String, ClusterMember> members,
 			StateChannelConfig config, ReplicatedState state, Consumer<Channel> onClose) {
 		this.localName = context.name();
 		this.runtime = context.runtime();
@@ -284,7 +286,7 @@ final class Channel implements Topic.Listener {
 		runOnEventLoop(() -> this.exchange.exchangeSoon(member));
 	}
 
-	ChannelMetrics metrics() {
+	ChannelCounters metrics() {
 		return this.metrics;
 	}
 

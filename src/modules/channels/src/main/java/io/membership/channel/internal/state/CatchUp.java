@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.time.Duration;
 import java.util.Map;
@@ -6,6 +6,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
 import io.membership.ClusterMember;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannel;
 import io.membership.internal.spi.ArrivalException;
 import io.membership.internal.spi.Cancellable;
 import io.membership.internal.spi.ExtensionHost;

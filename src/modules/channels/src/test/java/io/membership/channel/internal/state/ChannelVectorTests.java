@@ -1,9 +1,10 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.stream.Stream;
 
+import io.membership.channel.ChannelVectors;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.MessageCodec;

@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.time.Duration;
 import java.util.Arrays;
@@ -12,14 +12,16 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
-import io.membership.channel.CatchUp.Answer;
-import io.membership.channel.ChannelMessage.Difference;
-import io.membership.channel.ChannelMessage.Digest;
-import io.membership.channel.ChannelMessage.Request;
-import io.membership.channel.ChannelMessage.Summary;
-import io.membership.channel.ChannelMessage.Unavailable;
 import io.membership.channel.ChannelMetrics.Counter;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.PagedState;
+import io.membership.channel.internal.state.CatchUp.Answer;
+import io.membership.channel.internal.state.ChannelMessage.Difference;
+import io.membership.channel.internal.state.ChannelMessage.Digest;
+import io.membership.channel.internal.state.ChannelMessage.Request;
+import io.membership.channel.internal.state.ChannelMessage.Summary;
+import io.membership.channel.internal.state.ChannelMessage.Unavailable;
 import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.MemoryBudget;
@@ -650,7 +652,7 @@ final class ChannelExchange {
 				onLargeTransferEnded(to.name());
 			}
 		};
-		ChannelMetrics metrics = this.channel.metrics();
+		ChannelCounters metrics = this.channel.metrics();
 		metrics.add(Counter.BYTES_SENT, encoded.length);
 		this.host.sendOnStream(to.address(), new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, encoded), () -> {
 			ended.run();

@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
 import io.membership.channel.internal.PagedState;
-import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.Cancellable;
+import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.LruMap;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.NodeRuntime;

@@ -1,10 +1,13 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.channel.Channels;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannelConfig;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;

@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,6 +10,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 import io.membership.ConfigException;
+import io.membership.channel.Channels;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.ChannelStatus;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics;
@@ -26,7 +30,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The implementation of {@link Channels}. */
-final class DefaultChannels implements InternalChannels, ProtocolExtension {
+public final class DefaultChannels implements InternalChannels, ProtocolExtension {
 
 	private static final Logger logger = LoggerFactory.getLogger(DefaultChannels.class);
 
@@ -36,7 +40,7 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 
 	private final TopicMetrics topicMetrics = new TopicMetrics();
 
-	private final Map<String, ChannelMetrics> channelMetrics = new ConcurrentHashMap<>();
+	private final Map<String, ChannelCounters> channelMetrics = new ConcurrentHashMap<>();
 
 	private volatile @Nullable OpenChannels openChannels;
 
@@ -65,7 +69,7 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 			previous.close();
 		}
 		DefaultStateChannel channel = new DefaultStateChannel(this, settings, state,
-				this.channelMetrics.computeIfAbsent(settings.name(), (name) -> new ChannelMetrics()));
+				this.channelMetrics.computeIfAbsent(settings.name(), (name) -> new ChannelCounters()));
 		OpenChannels current = this.openChannels;
 		if (current != null && !current.isStopped()) {
 			channel.begin(current);
@@ -170,7 +174,7 @@ final class DefaultChannels implements InternalChannels, ProtocolExtension {
 		return started;
 	}
 
-	static DefaultChannels of(Membership membership) {
+	public static DefaultChannels of(Membership membership) {
 		return (DefaultChannels) InternalMemberlist.of(membership.memberlist())
 			.getOrCreateExtension(() -> new DefaultChannels(membership));
 	}
