@@ -8,6 +8,7 @@ import io.membership.gossip.internal.ChannelSupport;
 import io.membership.internal.SortedTags;
 import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Tags;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +40,7 @@ public record AnnouncedTags(Map<String, String> applicationTags, boolean support
 		}
 		Map<String, String> own = new HashMap<>(all);
 		own.remove(ChannelSupport.TAG);
+		own.remove(ChannelSupport.SCOPE_TAG);
 		long run = parseRunId(tag);
 		return new AnnouncedTags(SortedTags.sorted(own), run >= 0, Math.abs(run));
 	}
@@ -56,12 +58,17 @@ public record AnnouncedTags(Map<String, String> applicationTags, boolean support
 
 	/** Returns the run ID in encoded tags, or 0 if they have none or are invalid. */
 	public static long decodeRunId(byte[] metadata) {
+		String tag = decodeTag(metadata, ChannelSupport.TAG);
+		return (tag != null) ? Math.abs(parseRunId(tag)) : 0;
+	}
+
+	/** Returns one of the encoded tags, or {@code null} if it is missing or invalid. */
+	public static @Nullable String decodeTag(byte[] metadata, String name) {
 		try {
-			String tag = (metadata.length <= Tags.MAX_BYTES) ? Tags.decode(metadata).get(ChannelSupport.TAG) : null;
-			return (tag != null) ? Math.abs(parseRunId(tag)) : 0;
+			return (metadata.length <= Tags.MAX_BYTES) ? Tags.decode(metadata).get(name) : null;
 		}
 		catch (WireException ex) {
-			return 0;
+			return null;
 		}
 	}
 

@@ -1,6 +1,7 @@
 package io.membership.gossip.internal;
 
 import io.membership.ConfigException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How members learn which others support channels. With Serf's protocol, a member
@@ -12,6 +13,9 @@ public interface ChannelSupport {
 
 	/** The tag by which a member with Serf's protocol announces its support. */
 	String TAG = "_ms";
+
+	/** The tag with a hash of the scope of a member's maps. */
+	String SCOPE_TAG = "_mscope";
 
 	/** For memberlist's protocol, which needs no tag. */
 	ChannelSupport EVERY_MEMBER = new ChannelSupport() {
@@ -40,6 +44,15 @@ public interface ChannelSupport {
 
 	/** Announces the support or its end, unless already done. Event loop only. */
 	default void announceTagChange() {
+	}
+
+	/** Announces the {@link #SCOPE_TAG} if there is room, or withdraws it. Any thread. */
+	default void announceScope(@Nullable String scope) {
+	}
+
+	/** Returns the value of the {@link #SCOPE_TAG} in a member's metadata, if any. */
+	default @Nullable String taggedScope(byte[] metadata) {
+		return null;
 	}
 
 }

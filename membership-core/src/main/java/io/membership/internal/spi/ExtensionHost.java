@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.gossip.internal.ChannelSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that a {@link ProtocolExtension} can do in one run of a member: use its runtime,
@@ -59,6 +60,22 @@ public interface ExtensionHost {
 
 	/** Announces a change of the {@link #TAG}, unless already done. */
 	void announceTagChange();
+
+	/**
+	 * Announces a scope beside the {@link #TAG}, as long as the other tags leave room for
+	 * it. Any thread.
+	 * @param scope {@code null} for none
+	 */
+	void announceScope(@Nullable String scope);
+
+	/** Returns the scope that a member announces, or {@code null}. */
+	@Nullable String scopeOf(String member);
+
+	/**
+	 * Returns whether this member has lost its name or its address, or has regained it so
+	 * recently that it may not see its peers yet.
+	 */
+	boolean isRejoining();
 
 	/** Returns the known members, as the application sees them. */
 	List<ClusterMember> members();

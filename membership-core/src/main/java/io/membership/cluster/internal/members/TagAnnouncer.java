@@ -13,12 +13,14 @@ import io.membership.cluster.internal.config.DefaultClusterConfig;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.internal.ChannelSupport;
 import io.membership.internal.spi.SafeText;
+import io.membership.internal.wire.Tags;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Announces the tags of this member: those set by the application, and the one that
- * advertises its channels.
+ * Announces the tags of this member: those set by the application, and those that
+ * advertise its channels.
  */
 public final class TagAnnouncer implements ChannelSupport {
 
@@ -49,6 +51,8 @@ public final class TagAnnouncer implements ChannelSupport {
 	 * that restarted without any.
 	 */
 	private volatile long channelsTagValue;
+
+	private volatile @Nullable String scope;
 
 	/** Written on the event loop, while holding {@link #announceLock}. */
 	private boolean started;
@@ -113,12 +117,30 @@ public final class TagAnnouncer implements ChannelSupport {
 	}
 
 	@Override
+	public void announceScope(@Nullable String value) {
+		synchronized (this.announceLock) {
+			this.scope = value;
+			if (this.started && this.channelsTagValue != 0) {
+				this.context.runtime().execute(this::announce);
+			}
+		}
+	}
+
+	@Override
+	public @Nullable String taggedScope(byte[] metadata) {
+		return AnnouncedTags.decodeTag(metadata, SCOPE_TAG);
+	}
+
+	@Override
 	public void announceTagChange() {
 		MemberEntry self = this.view.get(this.context.name());
-		if (!this.started || self == null
-				|| (self.supportsChannels() ? self.runId() : -self.runId()) == this.channelsTagValue) {
-			return;
+		if (this.started && self != null
+				&& (self.supportsChannels() ? self.runId() : -self.runId()) != this.channelsTagValue) {
+			announce();
 		}
+	}
+
+	private void announce() {
 		try {
 			synchronized (this.announceLock) {
 				this.memberlist.updateMetadata(encode(withChannelsTag(this.tags.get(), this.channelsTagValue)));
@@ -135,10 +157,15 @@ public final class TagAnnouncer implements ChannelSupport {
 		return DefaultClusterConfig.encodeTags(announced, this.context.config().protocolVersion());
 	}
 
-	private static Map<String, String> withChannelsTag(Map<String, String> tags, long channels) {
+	/** The scope only saves work, so it yields to any other tag. */
+	private Map<String, String> withChannelsTag(Map<String, String> tags, long channels) {
 		Map<String, String> all = new TreeMap<>(tags);
 		if (channels != 0) {
 			all.put(ChannelSupport.TAG, AnnouncedTags.formatChannelsTag(channels));
+			all.compute(SCOPE_TAG, (_, _) -> this.scope);
+			if (Tags.encodedSize(all, this.context.config().protocolVersion()) > Tags.MAX_BYTES) {
+				all.remove(SCOPE_TAG);
+			}
 		}
 		return all;
 	}

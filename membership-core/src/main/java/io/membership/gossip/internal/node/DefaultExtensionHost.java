@@ -24,6 +24,8 @@ import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.RunningListeners;
 import io.membership.internal.spi.Transfer;
 import io.membership.internal.wire.Message;
+import io.membership.internal.wire.WireBytes;
+import org.jspecify.annotations.Nullable;
 
 /** Implements {@link ExtensionHost} with the parts of one run. */
 final class DefaultExtensionHost implements ExtensionHost {
@@ -87,6 +89,22 @@ final class DefaultExtensionHost implements ExtensionHost {
 	@Override
 	public void announceTagChange() {
 		this.parts.channelSupport.announceTagChange();
+	}
+
+	@Override
+	public void announceScope(@Nullable String scope) {
+		this.parts.channelSupport.announceScope(scope);
+	}
+
+	@Override
+	public @Nullable String scopeOf(String member) {
+		NodeRecord node = this.parts.table.get(member);
+		return (node != null) ? this.parts.channelSupport.taggedScope(WireBytes.orEmpty(node.state().meta())) : null;
+	}
+
+	@Override
+	public boolean isRejoining() {
+		return this.parts.transport.wasDetachedWithin(this.parts.context.config().seeds().grace());
 	}
 
 	@Override

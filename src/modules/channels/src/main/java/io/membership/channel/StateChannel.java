@@ -48,15 +48,19 @@ public interface StateChannel extends AutoCloseable {
 	void broadcast(byte[] change);
 
 	/**
-	 * Waits until all present members have acknowledged the changes broadcast so far. A
-	 * member acknowledges a change when it has queued it for merging. A member that does
-	 * not respond delays the result until it is declared failed. If a change was
-	 * deferred, this also waits until another member has merged it, unless none has the
-	 * channel open. A graceful leave hands the state over in the same way. A member that
-	 * is still searching for its cluster or fetching the state finishes that first.
+	 * Waits until the changes broadcast so far would survive a crash of this member: all
+	 * present members have acknowledged them, and another member with a complete copy has
+	 * merged them, unless no other member holds the state. A member that does not respond
+	 * delays the result until it is declared failed. It then still counts as a holder for
+	 * five minutes, unless it has left or its process is known to have exited.
+	 * <p>
+	 * The confirmation is an exchange of the states, so flush batches rather than single
+	 * changes if the state has no {@linkplain ReplicatedState#digest() digest}. A member
+	 * that is still searching for its cluster or fetching the state finishes that first.
 	 * @return completes off the event loop; fails if this member is not running, cannot
-	 * fetch the state, or shuts down first, or if no member has merged a deferred change
-	 * within {@code membership.leave.timeout}
+	 * fetch the state, or shuts down first, or if another holder exists but none has
+	 * confirmed the changes within {@code membership.leave.timeout} of the last
+	 * acknowledgment
 	 */
 	CompletableFuture<@Nullable Void> flush();
 

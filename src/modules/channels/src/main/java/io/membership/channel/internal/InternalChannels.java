@@ -6,7 +6,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.membership.channel.Channels;
+import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
+import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.Topics;
 
@@ -16,6 +18,16 @@ public interface InternalChannels extends Channels {
 	static InternalChannels of(Channels channels) {
 		return (InternalChannels) channels;
 	}
+
+	/** Opens a channel whose state is meant for some members, or flushes differently. */
+	StateChannel open(StateChannelConfig settings, ReplicatedState state, Audience audience);
+
+	/**
+	 * Announces the scope of this member's maps, so that members with another one need
+	 * not ask it or send to it. A member with several scopes announces none.
+	 * @param scope a short hash
+	 */
+	void announceScope(String scope);
 
 	/**
 	 * Returns the topics of the latest run, which are confined to its event loop.
@@ -42,6 +54,12 @@ public interface InternalChannels extends Channels {
 	/** Returns whether a channel has its state in the current run. Takes no lock. */
 	boolean isCaughtUp(StateChannel channel);
 
+	/**
+	 * Returns whether a channel is caught up, and no entry is missing for lack of room.
+	 * Takes no lock.
+	 */
+	boolean isComplete(StateChannel channel);
+
 	/** Returns the status of each open channel. */
 	List<ChannelStatus> statuses();
 
@@ -51,7 +69,7 @@ public interface InternalChannels extends Channels {
 	/** Returns whether a channel is open that is not part of the protocol. */
 	boolean hasChannelOffEventLoop();
 
-	/** Sets the time within which a flush must hand over deferred changes. */
+	/** Sets the time within which a flush must be confirmed. */
 	void setLeaveTimeout(Duration timeout);
 
 }

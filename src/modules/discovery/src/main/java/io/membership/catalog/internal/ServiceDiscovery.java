@@ -25,6 +25,8 @@ import io.membership.catalog.internal.replica.GossipCatalogBackend;
 import io.membership.channel.Channels;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
+import io.membership.channel.internal.Audience;
+import io.membership.channel.internal.InternalChannels;
 import io.membership.cluster.Cluster;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.LimitedExecutor;
@@ -128,10 +130,10 @@ public final class ServiceDiscovery implements AutoCloseable {
 			replica.startEpoch((before != null) ? before.replica() : null);
 			maintenances.restoreAfterRestart(resumed);
 		});
-		StateChannel channel = Channels.of(this.cluster)
+		StateChannel channel = InternalChannels.of(Channels.of(this.cluster))
 			.open(StateChannelConfig.of(CHANNEL_NAME)
 				.withExchangeInterval(this.config.exchangeInterval())
-				.withEventLoop(), replica);
+				.withEventLoop(), replica, Audience.CLUSTER);
 		this.metrics.bindGauges(runtime::nanoTime, local::outOfSyncCount, view::count, replica::omittedInstanceCount,
 				channel.metrics());
 		Runnable opened = () -> this.catalog.onMemberStarted(view, runtime, stalled, this.cluster.listenerMetrics(),

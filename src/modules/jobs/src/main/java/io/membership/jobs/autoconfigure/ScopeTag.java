@@ -7,6 +7,7 @@ import io.membership.ConfigException;
 import io.membership.cluster.Cluster;
 import io.membership.jobs.Owners;
 import io.membership.jobs.internal.JobsRuntime;
+import io.membership.jobs.internal.scope.JobScopes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,9 +18,6 @@ import org.springframework.aop.framework.AopInfrastructureBean;
  * applications, which would never do the work.
  */
 final class ScopeTag implements AopInfrastructureBean {
-
-	/** Holds a hash of the scope, which takes little of the limited room for tags. */
-	private static final String NAME = "_jobs";
 
 	private static final Logger logger = LoggerFactory.getLogger(ScopeTag.class);
 
@@ -33,11 +31,11 @@ final class ScopeTag implements AopInfrastructureBean {
 			this.tags = Map.of();
 			return;
 		}
-		this.tags = Map.of(NAME, Integer.toHexString(scope.hashCode()));
+		this.tags = Map.of(JobScopes.TAG, Integer.toHexString(scope.hashCode()));
 		runtime.node().memberlist().whenStarting(() -> this.initialUpdate = cluster.updateTags(this.tags));
 		// Replacing all tags removes this one, and causes an event.
 		runtime.coordination().subscribePaused((event) -> {
-			if (cluster.member(cluster.name()).filter((self) -> !self.tags().containsKey(NAME)).isPresent()) {
+			if (cluster.member(cluster.name()).filter((self) -> !self.tags().containsKey(JobScopes.TAG)).isPresent()) {
 				announce(cluster);
 			}
 		}).resume();
@@ -52,7 +50,7 @@ final class ScopeTag implements AopInfrastructureBean {
 	void requireAnnounced() {
 		if (this.initialUpdate.isCompletedExceptionally()) {
 			throw new ConfigException("tags",
-					"they leave no room for the tag " + NAME + ", without which this member would own no key.",
+					"they leave no room for the tag " + JobScopes.TAG + ", without which this member would own no key.",
 					"Shorten or remove a tag.");
 		}
 	}
@@ -61,7 +59,7 @@ final class ScopeTag implements AopInfrastructureBean {
 	private void announce(Cluster cluster) {
 		cluster.updateTags(this.tags).whenComplete((done, failure) -> {
 			if (failure != null && cluster.isActive()) {
-				logger.warn("Could not set the tag {}, so Owners selects this member only by other tags", NAME,
+				logger.warn("Could not set the tag {}, so Owners selects this member only by other tags", JobScopes.TAG,
 						failure);
 			}
 		});

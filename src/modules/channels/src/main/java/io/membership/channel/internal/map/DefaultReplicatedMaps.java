@@ -21,6 +21,7 @@ import io.membership.channel.ReplicatedMapEvent;
 import io.membership.channel.ReplicatedMaps;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
+import io.membership.channel.internal.Audience;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.gossip.Membership;
 import io.membership.internal.spi.InternalMemberlist;
@@ -99,6 +100,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		this.payloads = payloads;
 		this.scopeHash = HexFormat.of().formatHex(StableHash.sha256(MapEntry.utf8(scope)), 0, SCOPE_HASH_BYTES);
 		this.listener = listener;
+		this.channels.announceScope(scopeTag());
 		Duration longest = Duration.ofMillis(MapEntry.MAX_DURATION_MILLIS);
 		this.retentionMillis = ((tombstoneTimeout.compareTo(longest) < 0) ? tombstoneTimeout : longest).toMillis();
 		setLimitAndWriter(MemoryBudget.of(this.member.config().limits().memory(), Runtime.getRuntime().maxMemory()));
@@ -106,6 +108,11 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		if (this.member.isRunning()) {
 			onStart();
 		}
+	}
+
+	/** Tags have little room, and a collision only costs the saving. */
+	private String scopeTag() {
+		return this.scopeHash.substring(0, 8);
 	}
 
 	/**
@@ -165,7 +172,8 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 				this.listener);
 		MapTable table = new MapTable(name, this.clock, this.retentionMillis, () -> this.limitBytes, this.totalBytes,
 				codec::decode, events);
-		StateChannel channel = this.channels.open(StateChannelConfig.of("map." + name + "." + this.scopeHash), table);
+		StateChannel channel = this.channels.open(StateChannelConfig.of("map." + name + "." + this.scopeHash), table,
+				Audience.APPLICATION.withScope(scopeTag()));
 		MapOutbox outbox = new MapOutbox(channel, table, this.clock);
 		DefaultReplicatedMap<V> map = new DefaultReplicatedMap<>(name, codec, table, channel, outbox, this.clock,
 				() -> this.writer);
@@ -234,7 +242,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	private MapStatus status(OpenMap<?> map) {
 		MapTable table = map.table();
 		return new MapStatus(map.name(), map.channel().name(),
-				table.isLoaded() && this.channels.isCaughtUp(map.channel()), table.size(), table.usedBytes(),
+				table.isLoaded() && this.channels.isComplete(map.channel()), table.size(), table.usedBytes(),
 				this.limitBytes, table.undecodableCount(), table.refusedCount());
 	}
 

@@ -1,13 +1,17 @@
 package io.membership.channel.internal.state;
 
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
-import io.membership.ClusterMember;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
+import io.membership.channel.internal.PagedState;
+import io.membership.channel.internal.state.ChannelMessage.Difference;
+import io.membership.channel.internal.state.ChannelMessage.Digest;
+import io.membership.channel.internal.state.ChannelMessage.Standing;
+import io.membership.channel.internal.state.ChannelMessage.Unavailable;
+import io.membership.channel.internal.state.MessageSender.Route;
 import io.membership.internal.spi.ArrivalException;
 import io.membership.internal.spi.Cancellable;
 import io.membership.internal.spi.ExtensionHost;
@@ -23,14 +27,14 @@ import org.slf4j.LoggerFactory;
  * and decides whether this member may pass its copy on. <pre>
  * ARRIVING    the member has found its cluster, or is the first   FETCHING
  * FETCHING    a state is merged, or all members decline           CURRENT
- *             a minute or the timeout of a call has passed        STALLED
+ *             no progress for a minute, or a call has timed out   STALLED
  *             the state does not fit                              STALLED
  * STALLED     a state is merged                                   CURRENT
  *             all members decline                                 LOST
  * LOST        this member makes a change                          CURRENT
  *             another member uses the channel                     STALLED
  * CURRENT     an exchange has brought a full page                 PAGING
- * PAGING      the last page is merged, or ten seconds have passed CURRENT
+ * PAGING      the last page is merged, or none for ten seconds    CURRENT
  * REFRESHING  as for FETCHING, or the call has timed out          CURRENT
  * </pre> A call leads to REFRESHING if this member has the state, and otherwise to
  * FETCHING. Confined to the event loop, where its futures complete.
@@ -38,6 +42,16 @@ import org.slf4j.LoggerFactory;
  * @see #answer
  */
 final class CatchUp {
+
+	/** Follows the catch-up. */
+	interface Listener {
+
+		void onCatchUpEnded();
+
+		/** The local copy has changes that the fetch has not carried. */
+		void onChangeDeferred();
+
+	}
 
 	private enum State {
 
@@ -96,7 +110,11 @@ final class CatchUp {
 
 	private final ExtensionHost host;
 
-	private final ChannelExchange exchange;
+	private final ChannelContext context;
+
+	private final StateTransfer transfer;
+
+	private final Listener listener;
 
 	private final PeerSearch search;
 
@@ -117,16 +135,25 @@ final class CatchUp {
 
 	private int mergedDifferences;
 
+	/** Whether this search has merged a copy that lacks entries. */
+	private boolean mergedIncompleteCopy;
+
 	private Cancellable pagingTimeout = Cancellable.NONE;
 
-	CatchUp(ExtensionHost host, ChannelExchange exchange, StateCalls stateCalls, Map<String, ClusterMember> members) {
-		this.runtime = host.runtime();
-		this.host = host;
-		this.exchange = exchange;
-		// Older members are more likely to have the state.
-		this.search = new PeerSearch(host, stateCalls,
-				() -> members.values().stream().sorted(PeerSearch.BY_AGE).toList(),
-				(peer, number) -> exchange.sendRequest(peer, number, hasState()), () -> finish(false));
+	private Cancellable fetchTimeout = Cancellable.NONE;
+
+	CatchUp(ChannelContext context, StateTransfer transfer, Listener listener) {
+		this.runtime = context.runtime();
+		this.host = context.host();
+		this.context = context;
+		this.transfer = transfer;
+		this.listener = listener;
+		// Older members are more likely to have the state. A member that has lost its
+		// name sees none of them.
+		this.search = new PeerSearch(context,
+				() -> context.holders().present().stream().sorted(Holders.BY_AGE).toList(),
+				(peer, number) -> transfer.request(peer, number, hasState()), () -> !context.host().isRejoining(),
+				() -> finish(this.mergedIncompleteCopy));
 	}
 
 	/**
@@ -154,8 +181,12 @@ final class CatchUp {
 		return this.state == State.CURRENT;
 	}
 
-	PeerSearch search() {
-		return this.search;
+	/**
+	 * Returns whether the digest describes the state. It does not include what is in
+	 * transit, so a peer would send the same entries again.
+	 */
+	boolean canExchange() {
+		return hasState() && !this.search.isTransferring();
 	}
 
 	/**
@@ -173,12 +204,17 @@ final class CatchUp {
 			}
 		});
 		this.host.arrival().whenEstablished().thenRun(() -> {
-			if (this.state == State.ARRIVING && !this.exchange.isClosed()) {
+			if (this.state == State.ARRIVING && !this.context.isClosed()) {
 				this.state = State.FETCHING;
 				this.search.start(SUPPORT_WAIT_NANOS);
 			}
-			this.runtime.schedule(FETCH_TIMEOUT_NANOS, this::onFetchTimeout);
+			restartFetchTimeout();
 		});
+	}
+
+	private void restartFetchTimeout() {
+		this.fetchTimeout.cancel();
+		this.fetchTimeout = this.runtime.schedule(FETCH_TIMEOUT_NANOS, this::onFetchTimeout);
 	}
 
 	/** Fetches the state for a caller. If others are waiting, their timeout applies. */
@@ -233,8 +269,77 @@ final class CatchUp {
 		}
 	}
 
+	/** Called when a member that has the state begins a repair. */
+	void onSummary(String member) {
+		this.search.reconsider(member);
+		onChannelUsed();
+	}
+
+	void onDeclined(Unavailable reply) {
+		this.search.onDeclined(reply.exchange(), reply.sender());
+	}
+
+	void onMemberGone(String member) {
+		this.search.onMemberGone(member);
+	}
+
+	/**
+	 * Asks for a page if the digest answers a request of this search. The pages come only
+	 * from the peer, unless this member may have made changes without any receiver.
+	 */
+	boolean onDigest(Digest digest) {
+		long exchange = digest.exchange();
+		String peer = digest.sender();
+		if (!this.search.owns(exchange, peer)) {
+			return false;
+		}
+		if (tryBeginTransfer(peer)) {
+			int cursor = this.search.cursor(peer);
+			this.transfer.answer(digest, hasState() ? PagedState.END : PagedState.START, cursor, Route.REQUESTED,
+					(_, difference) -> onSending(exchange, peer, cursor, difference.length), this::onReply);
+		}
+		return true;
+	}
+
+	private void onSending(long exchange, String peer, int cursor, int bytes) {
+		if (this.search.owns(exchange, peer)) {
+			this.search.extendTransfer();
+			// A fetch carries only one page of the changes that had no receiver.
+			if (this.context.stateCalls().isPaged() && cursor == PagedState.START && !hasState()
+					&& bytes >= ReplicatedState.PAGE_BYTES) {
+				this.listener.onChangeDeferred();
+			}
+		}
+	}
+
+	private void onReply(Difference reply) {
+		long exchange = reply.exchange();
+		String peer = reply.sender();
+		int size = reply.difference().length;
+		boolean incomplete = reply.standing() == Standing.INCOMPLETE;
+		boolean awaited = this.search.owns(exchange, peer);
+		this.transfer.merge(reply, awaited, awaited, (overflowed) -> {
+			if (!this.search.owns(exchange, peer)) {
+				return;
+			}
+			if (overflowed) {
+				onOverflow();
+			}
+			else if (incomplete && size < ReplicatedState.PAGE_BYTES) {
+				// What each lacks, another may have.
+				this.mergedIncompleteCopy = true;
+				this.search.giveUpOn(peer);
+			}
+			else {
+				// A state without a digest is always sent whole. Report its size as zero,
+				// or a large one would be fetched again and again.
+				onDifferenceMerged(this.context.stateCalls().hasDigest() ? size : 0);
+			}
+		});
+	}
+
 	/** Accepts the answer of a member, unless it is too early for a transfer. */
-	boolean tryBeginTransfer(String member) {
+	private boolean tryBeginTransfer(String member) {
 		if (this.state == State.STALLED && !this.search.isTransferring()
 				&& !this.stalledTransferLimit.tryAcquire(this.runtime.nanoTime())) {
 			this.search.postponeRequests();
@@ -244,7 +349,7 @@ final class CatchUp {
 	}
 
 	/** Completes after a transfer, or asks for more after a large one. */
-	void onDifferenceMerged(int bytes) {
+	private void onDifferenceMerged(int bytes) {
 		if (bytes < ((this.mergedDifferences++ == 0) ? REQUEST_AGAIN_THRESHOLD_BYTES : ReplicatedState.PAGE_BYTES)) {
 			finish(true);
 			return;
@@ -256,11 +361,11 @@ final class CatchUp {
 	}
 
 	/** Fails the fetch, because this member has had no room for a part of the state. */
-	void onOverflow() {
+	private void onOverflow() {
 		if (this.state == State.FETCHING || this.state == State.STALLED) {
 			this.state = State.STALLED;
 			this.fetched.completeExceptionally(new ArrivalException(
-					"The state of channel '" + this.exchange.channelName() + "' is larger than this member can hold.",
+					"The state of channel '" + this.context.name() + "' is larger than this member can hold.",
 					"Give it the same heap and membership.limits.memory as the other members."));
 		}
 		else if (this.state == State.PAGING) {
@@ -276,16 +381,20 @@ final class CatchUp {
 		if (this.state == State.CURRENT) {
 			this.state = State.PAGING;
 			this.search.start(0);
-			this.pagingTimeout.cancel();
-			this.pagingTimeout = this.runtime.schedule(REMAINING_PAGES_TIMEOUT_NANOS, () -> {
-				if (this.state == State.PAGING) {
-					finish(false);
-				}
-			});
+			restartPagingTimeout();
 		}
 		if (this.state != State.ARRIVING && this.state != State.LOST) {
 			this.search.extendTransfer();
 		}
+	}
+
+	private void restartPagingTimeout() {
+		this.pagingTimeout.cancel();
+		this.pagingTimeout = this.runtime.schedule(REMAINING_PAGES_TIMEOUT_NANOS, () -> {
+			if (this.state == State.PAGING) {
+				finish(false);
+			}
+		});
 	}
 
 	/**
@@ -293,7 +402,15 @@ final class CatchUp {
 	 * Otherwise, another request could fetch the same page again, so only a member that
 	 * waits sends one.
 	 */
-	void onPageMerged(boolean progressed) {
+	void onPageMerged(StateTransfer.Merged page) {
+		StateCalls stateCalls = this.context.stateCalls();
+		// A state without a digest has no next page.
+		boolean progressed = stateCalls.isPaged() ? !page.overflowed() : page.changed() && stateCalls.hasDigest();
+		// Only a cursor guarantees that the pages end, so only its progress buys time.
+		if (progressed && stateCalls.isPaged() && this.search.advanceCursor(page.sender(), page.nextCursor())) {
+			restartPagingTimeout();
+			restartFetchTimeout();
+		}
 		if (progressed && this.state != State.ARRIVING && this.state != State.LOST) {
 			onPageReceived();
 			this.stalledTransferLimit.reset();
@@ -307,6 +424,7 @@ final class CatchUp {
 	private void finish(boolean merged) {
 		this.search.finish();
 		this.mergedDifferences = 0;
+		this.mergedIncompleteCopy = false;
 		if (!hasState()) {
 			this.unreported = merged ? Unreported.FETCHED : Unreported.FOUNDED;
 		}
@@ -325,7 +443,7 @@ final class CatchUp {
 
 	private void becomeCurrent() {
 		this.state = State.CURRENT;
-		this.exchange.onCatchUpEnded();
+		this.listener.onCatchUpEnded();
 	}
 
 	private void completeCall(boolean merged) {
@@ -354,6 +472,10 @@ final class CatchUp {
 	}
 
 	private void onFetchTimeout() {
+		if (this.host.isRejoining()) {
+			restartFetchTimeout();
+			return;
+		}
 		if (this.state == State.FETCHING && this.call == null) {
 			this.state = State.STALLED;
 		}
@@ -366,12 +488,12 @@ final class CatchUp {
 
 	private ArrivalException explainMissingState(String when) {
 		return new ArrivalException(
-				"The state of channel '" + this.exchange.channelName() + "' has not arrived " + when + " from "
+				"The state of channel '" + this.context.name() + "' has not arrived " + when + " from "
 						+ SafeText.of(this.search.pendingMembers().toString()) + ".",
 				this.host.isUnreachable()
 						? "Other members cannot reach this member at its advertised address. Start the application "
 								+ "after its host has a network address, or set membership.advertise-address."
-						: this.exchange.adviseOnSize() + " Otherwise, see the logs of both sides for a state that "
+						: this.context.adviseOnSize() + " Otherwise, see the logs of both sides for a state that "
 								+ "fails or blocks, and check that they can open TCP connections to each other.");
 	}
 

@@ -2,37 +2,35 @@ package io.membership.channel.internal.state;
 
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Map;
-import java.util.Objects;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelMetrics.Counter;
-import io.membership.channel.ReplicatedState;
-import io.membership.channel.StateChannelConfig;
+import io.membership.channel.StateChannel;
+import io.membership.channel.internal.Audience;
+import io.membership.channel.internal.state.ChannelMessage.Difference;
+import io.membership.channel.internal.state.ChannelMessage.Digest;
+import io.membership.channel.internal.state.ChannelMessage.Request;
+import io.membership.channel.internal.state.ChannelMessage.Summary;
+import io.membership.channel.internal.state.ChannelMessage.Unavailable;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.channel.internal.topic.Topics;
-import io.membership.internal.spi.ByteWriter;
 import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.Futures;
-import io.membership.internal.spi.LoopCalls;
-import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One channel in one run of a member: sends changes through a {@link Topic}, and recovers
- * missed ones through the {@link ChannelExchange}. A message of the topic is one of:
- * <pre>
- * 00 | change
- * 01            the sender has changes that it could not send: exchange states with it
- * </pre> Confined to the event loop, except for the methods that
- * {@link DefaultStateChannel} calls.
+ * One channel in one run of a member. Builds its parts, and passes each message and each
+ * call to the part that it concerns: changes go through the {@link ChangeSender}, and the
+ * {@link StateTransfer} recovers missed ones. Confined to the event loop, except for the
+ * methods that {@link DefaultStateChannel} calls.
  */
-final class Channel implements Topic.Listener {
+final class Channel implements Topic.Listener, ChangeSender.Listener, StateTransfer.Listener, CatchUp.Listener {
 
 	private static final Logger logger = LoggerFactory.getLogger(Channel.class);
 
@@ -41,253 +39,71 @@ final class Channel implements Topic.Listener {
 
 	private static final String TOPIC_PREFIX = "_channel/";
 
-	private static final byte TYPE_CHANGE = 0;
+	/** The part of a flush's timeout in which acknowledgments must make progress. */
+	private static final int STALL_DIVISOR = 20;
 
-	private static final byte TYPE_RESYNC = 1;
+	private final ChannelContext context;
 
-	private static final long RESYNC_DELAY_NANOS = 200_000_000L;
+	private final Audience audience;
 
-	/** Time after which unacknowledged changes are also offered over TCP. */
-	private static final long ACK_TIMEOUT_NANOS = 2_000_000_000L;
+	private final ChangeSender changes;
 
-	private static final long MAX_WAITING_BYTES = 8 * 1024 * 1024;
+	private final MessageSender sender;
 
-	private static final int TASK_OVERHEAD_BYTES = 64;
+	private final StateTransfer transfer;
 
-	/** The size of the changes that wait for the event loop. */
-	private final AtomicLong waitingBytes = new AtomicLong();
+	private final CatchUp catchUp;
 
-	/** The changes that found no room there, and have yet to be deferred. */
-	private final AtomicLong skippedChanges = new AtomicLong();
+	private final Handover handover;
 
-	private final long maxWaitingBytes;
+	private final Repair repair;
 
-	private final NodeRuntime runtime;
-
-	private final LoopCalls loopCalls;
-
-	private final Map<String, ClusterMember> members;
-
-	private final StateChannelConfig config;
-
-	private final ChannelCounters metrics;
-
-	private final StateCalls stateCalls;
-
-	private final ChannelExchange exchange;
+	private final Responder responder;
 
 	private final Consumer<Channel> onClose;
 
-	private final String localName;
-
-	private @Nullable ClusterMember localMember;
-
 	private @Nullable Topic topic;
-
-	/** Incomplete while the other members have yet to be asked to exchange states. */
-	private CompletableFuture<@Nullable Void> resyncSent = CompletableFuture.completedFuture(null);
-
-	private boolean awaitingAck;
 
 	private boolean closed;
 
 	/** Whether the handover that precedes the leave has not ended. */
 	private boolean handingOver;
 
-	private boolean leaving;
-
-	Channel(ExtensionHost context, ChannelCounters metrics, Map<String, ClusterMember> members,
-			StateChannelConfig config, ReplicatedState state, Consumer<Channel> onClose) {
-		this.localName = context.name();
-		this.runtime = context.runtime();
-		this.loopCalls = context.loopCalls();
-		this.maxWaitingBytes = Math.min(MAX_WAITING_BYTES, context.memory().limit() / 8);
-		this.metrics = metrics;
-		this.members = members;
-		this.config = config;
-		this.stateCalls = new StateCalls(this.runtime, this::runOnEventLoop, config, state, this.metrics,
-				new ChannelMemory(context.memory()), context.runningListeners());
-		this.exchange = new ChannelExchange(this.localName, this.runtime, this, this.stateCalls, context, members);
+	Channel(ExtensionHost host, ChannelTransport transport, AtomicLong waitingBytes, ChannelDefinition definition,
+			Consumer<Channel> onClose) {
+		StateCalls stateCalls = new StateCalls(host.runtime(), this::runOnEventLoop, definition.config(),
+				definition.state(), definition.metrics(), new ChannelMemory(host.memory()), host.runningListeners());
+		this.audience = definition.audience();
+		this.context = new ChannelContext(host, definition.config(), definition.metrics(),
+				new Holders(host, this.audience), stateCalls, () -> this.closed);
+		this.changes = new ChangeSender(this.context, waitingBytes, this::runOnEventLoop, this);
+		this.sender = new MessageSender(this.context, transport, this::onMessageEnded);
+		this.transfer = new StateTransfer(this.context, this.sender, this);
+		this.catchUp = new CatchUp(this.context, this.transfer, this);
+		this.handover = new Handover(this.context, this.transfer);
+		this.repair = new Repair(this.context, this.transfer, this.catchUp);
+		this.responder = new Responder(this.context, this.transfer, this.catchUp);
 		this.onClose = onClose;
 	}
 
 	String name() {
-		return this.config.name();
+		return this.context.name();
 	}
 
-	void broadcast(byte[] change) {
-		if (this.waitingBytes.get() >= this.maxWaitingBytes) {
-			if (this.skippedChanges.getAndIncrement() == 0) {
-				runOnEventLoop(this::deferSkippedChanges);
-			}
-			return;
-		}
-		byte[] message = new ByteWriter(1 + change.length).u8(TYPE_CHANGE).raw(change).toByteArray();
-		this.waitingBytes.addAndGet(TASK_OVERHEAD_BYTES + message.length);
-		runOnEventLoop(() -> {
-			this.waitingBytes.addAndGet(-TASK_OVERHEAD_BYTES - message.length);
-			sendOrRequestResync(message);
+	void open(Topics topics) {
+		this.topic = topics.open(TOPIC_PREFIX + name(), Topic.Kind.STATE, this);
+		this.changes.open(this.topic);
+		List<ClusterMember> members = this.context.host().members();
+		members.forEach((member) -> this.context.holders().update(member, true));
+		this.catchUp.start();
+		this.repair.start(() -> {
+			this.transfer.removeExpired();
+			this.responder.removeExpired();
 		});
-	}
-
-	private void deferSkippedChanges() {
-		long count = this.skippedChanges.getAndSet(0);
-		if (count > 0 && this.topic != null && !this.closed) {
-			this.exchange.onLocalChange();
-			defer(this.topic, count);
+		members.forEach((member) -> this.context.stateCalls().onMemberChanged(member, true));
+		if (!this.context.holders().present().isEmpty()) {
+			this.repair.exchangeSoon();
 		}
-	}
-
-	private void sendOrRequestResync(byte[] message) {
-		Topic open = this.topic;
-		if (open == null || this.closed) {
-			return;
-		}
-		this.exchange.onLocalChange();
-		if (message.length <= Topic.MAX_MESSAGE_BYTES && open.send(message, null)) {
-			this.metrics.add(Counter.BYTES_SENT, (long) message.length * this.members.size());
-			scheduleAckTimeout(open);
-			return;
-		}
-		defer(open, 1);
-	}
-
-	private void defer(Topic open, long count) {
-		this.metrics.add(Counter.DEFERRED, count);
-		this.exchange.handover().onChangeDeferred();
-		if (this.resyncSent.isDone()) {
-			this.resyncSent = new CompletableFuture<>();
-			askPeersToResync(open);
-		}
-	}
-
-	private void askPeersToResync(Topic open) {
-		// The delay lets one request cover a whole burst of deferred changes.
-		this.runtime.schedule(RESYNC_DELAY_NANOS, () -> {
-			if (open.send(new byte[] { TYPE_RESYNC }, null)) {
-				this.resyncSent.complete(null);
-			}
-			else {
-				open.flush(() -> askPeersToResync(open));
-			}
-		});
-	}
-
-	/**
-	 * Schedules a state exchange in case the acknowledgments stall. An exchange uses TCP,
-	 * so it works even if packets are blocked. An unacknowledged change alone means
-	 * nothing, because steady writes always have one in transit.
-	 */
-	private void scheduleAckTimeout(Topic open) {
-		if (this.awaitingAck) {
-			return;
-		}
-		this.awaitingAck = true;
-		long before = open.acknowledgedPosition();
-		this.runtime.schedule(ACK_TIMEOUT_NANOS, () -> {
-			this.awaitingAck = false;
-			if (open.isAcknowledged()) {
-				return;
-			}
-			if (open.acknowledgedPosition() > before) {
-				scheduleAckTimeout(open);
-			}
-			else {
-				this.exchange.exchangeSoon();
-			}
-		});
-	}
-
-	/**
-	 * Flushes, and fails if a deferred change is not handed over in the given time. It
-	 * waits for the fetch, which carries the changes that were made without any receiver.
-	 */
-	CompletableFuture<@Nullable Void> flush(Duration timeout) {
-		return this.loopCalls.call((result) -> runOnEventLoop(() -> {
-			// Another thread may have yet to queue the task that covers the caller's
-			// change.
-			deferSkippedChanges();
-			CompletableFuture<?> handedOver = whenFetched()
-				.thenCompose((fetched) -> this.exchange.handover().hasDeferredChanges() ? handOver(timeout)
-						: CompletableFuture.completedFuture(false));
-			handedOver.whenComplete((merged, failure) -> {
-				if (failure != null) {
-					result.fail(Futures.unwrapCompletionException(failure));
-				}
-				else {
-					this.resyncSent
-						.thenRun(() -> Objects.requireNonNull(this.topic).flush(() -> result.complete(null)));
-				}
-			});
-		}));
-	}
-
-	/** Completes when this member may leave without taking any of the state with it. */
-	CompletableFuture<?> handOverBeforeLeave() {
-		this.leaving = true;
-		if (!this.exchange.catchUp().hasState() && !this.exchange.hasLocalChanges()) {
-			return this.resyncSent;
-		}
-		this.handingOver = true;
-		return handOver(MAX_LEAVE_DURATION).handle((merged, failure) -> {
-			this.handingOver = false;
-			if (!Boolean.TRUE.equals(merged) && !this.closed && !this.config.onEventLoop()) {
-				logger.info("No remaining member has channel {} open, so its state ends with this one", name());
-			}
-			return this.resyncSent;
-		}).thenCompose((resync) -> resync);
-	}
-
-	/** Any thread. */
-	boolean isCaughtUp() {
-		return this.exchange.catchUp().hasState();
-	}
-
-	/** Any thread. */
-	@Nullable Integer snapshotBytes() {
-		return this.stateCalls.snapshotBytes();
-	}
-
-	void reportUnconfirmedChanges() {
-		if (this.handingOver || this.exchange.handover().hasDeferredChanges()) {
-			logger.warn("Channel {} ends before another member has confirmed its state, so changes may be lost. {} {}",
-					name(),
-					this.handingOver ? "Raise membership.leave.timeout." : "Flush it, or leave the cluster first.",
-					this.exchange.adviseOnSize());
-		}
-	}
-
-	CompletableFuture<@Nullable Void> whenFetched() {
-		return this.exchange.catchUp().whenFetched();
-	}
-
-	private CompletableFuture<Boolean> handOver(Duration timeout) {
-		return this.closed
-				? CompletableFuture.failedFuture(new IllegalStateException("Channel '" + name() + "' is closed"))
-				: this.exchange.handover().start(timeout);
-	}
-
-	CompletableFuture<Boolean> catchUp(Duration timeout) {
-		return this.loopCalls.call((result) -> runOnEventLoop(() -> {
-			if (this.closed) {
-				result.complete(false);
-			}
-			else {
-				this.exchange.catchUp().call(timeout.toNanos()).whenComplete(result::completeOrFail);
-			}
-		}));
-	}
-
-	void exchangeSoon() {
-		runOnEventLoop(this.exchange::exchangeSoon);
-	}
-
-	void exchangeSoon(String member) {
-		runOnEventLoop(() -> this.exchange.exchangeSoon(member));
-	}
-
-	ChannelCounters metrics() {
-		return this.metrics;
 	}
 
 	void close() {
@@ -296,99 +112,274 @@ final class Channel implements Topic.Listener {
 				this.closed = true;
 				reportUnconfirmedChanges();
 				this.topic.close();
-				this.exchange.catchUp().close();
-				this.exchange.handover().close();
+				this.catchUp.close();
+				this.handover.close();
 				this.onClose.accept(this);
 			}
 		});
 	}
 
+	void broadcast(byte[] change) {
+		this.changes.broadcast(change);
+	}
+
+	/**
+	 * See {@link StateChannel#flush()}. It waits for the fetch, which carries the changes
+	 * that were made without any receiver.
+	 */
+	CompletableFuture<@Nullable Void> flush(Duration timeout) {
+		return this.context.host().loopCalls().call((result) -> runOnEventLoop(() -> {
+			// Another thread may have yet to queue the task that covers the caller's
+			// change.
+			this.changes.deferSkippedChanges();
+			whenFetched().thenCompose((_) -> flushChanges(timeout)).whenComplete((_, failure) -> {
+				if (failure != null) {
+					result.fail(Futures.unwrapCompletionException(failure));
+				}
+				else {
+					result.complete(null);
+				}
+			});
+		}));
+	}
+
+	/**
+	 * The handover is cheap once the topic has delivered the changes, so it goes first
+	 * only if the topic cannot deliver them.
+	 */
+	private CompletableFuture<?> flushChanges(Duration timeout) {
+		if (this.handover.hasDeferredChanges()) {
+			return this.handover.start(timeout).thenCompose((_) -> this.changes.whenAcknowledged());
+		}
+		CompletableFuture<?> acknowledged = this.changes.whenAcknowledged();
+		if (!this.audience.confirmsFlush() || !this.handover.hasUnconfirmedChanges()) {
+			return acknowledged;
+		}
+		Duration period = timeout.dividedBy(STALL_DIVISOR);
+		return this.changes.whenDoneOrStalled(acknowledged, period)
+			.thenCompose((_) -> this.handover.start(timeout.minus(period.multipliedBy(2))))
+			.thenCompose((_) -> acknowledged);
+	}
+
+	/** Completes when this member may leave without taking any of the state with it. */
+	CompletableFuture<?> handOverBeforeLeave() {
+		this.responder.onLeave();
+		this.handover.onLeave();
+		if (!this.catchUp.hasState() && this.transfer.localChangeCount() == 0) {
+			return this.changes.whenResyncSent();
+		}
+		this.handingOver = true;
+		return this.handover.start(MAX_LEAVE_DURATION).handle((merged, failure) -> {
+			this.handingOver = false;
+			if (!Boolean.TRUE.equals(merged) && !this.closed && !this.context.config().onEventLoop()) {
+				logEndOfState(failure);
+			}
+			return this.changes.whenResyncSent();
+		}).thenCompose((resync) -> resync);
+	}
+
+	private void logEndOfState(@Nullable Throwable failure) {
+		if (failure == null) {
+			logger.info("No remaining member has channel {} open, so its state ends with this one", name());
+		}
+		else {
+			logger.warn("This member leaves, and changes may be lost. {}", failure.getMessage());
+		}
+	}
+
+	void reportUnconfirmedChanges() {
+		if (this.handingOver || this.handover.hasDeferredChanges()) {
+			logger.warn("Channel {} ends before another member has confirmed its state, so changes may be lost. {} {}",
+					name(),
+					this.handingOver ? "Raise membership.leave.timeout." : "Flush it, or leave the cluster first.",
+					this.context.adviseOnSize());
+		}
+	}
+
+	/** Any thread. */
+	boolean isCaughtUp() {
+		return this.catchUp.hasState();
+	}
+
+	/** Any thread. */
+	boolean isComplete() {
+		return isCaughtUp() && this.transfer.isComplete();
+	}
+
+	/** Any thread. */
+	@Nullable Integer snapshotBytes() {
+		return this.context.stateCalls().snapshotBytes();
+	}
+
+	CompletableFuture<@Nullable Void> whenFetched() {
+		return this.catchUp.whenFetched();
+	}
+
+	CompletableFuture<Boolean> catchUp(Duration timeout) {
+		return this.context.host().loopCalls().call((result) -> runOnEventLoop(() -> {
+			if (this.closed) {
+				result.complete(false);
+			}
+			else {
+				this.catchUp.call(timeout.toNanos()).whenComplete(result::completeOrFail);
+			}
+		}));
+	}
+
+	void exchangeSoon() {
+		runOnEventLoop(this.repair::exchangeSoon);
+	}
+
+	void exchangeSoon(String member) {
+		runOnEventLoop(() -> this.repair.exchangeSoon(member));
+	}
+
+	void onMemberChanged(ClusterMember member, boolean known) {
+		if (this.context.holders().update(member, known)) {
+			this.repair.onMemberAppeared(member.name());
+		}
+		else if (this.context.holders().get(member.name()) == null) {
+			this.catchUp.onMemberGone(member.name());
+			this.handover.onMemberGone(member.name());
+		}
+		this.context.stateCalls().onMemberChanged(member, known);
+	}
+
+	// The messages of exchanges
+
+	void receive(ChannelMessage message, int bytes) {
+		this.context.metrics().add(Counter.BYTES_RECEIVED, bytes);
+		if (this.sender.refuseIfOversized(bytes)) {
+			return;
+		}
+		if (!(message instanceof Unavailable reply) || reply.open()) {
+			this.context.holders().onChannelUsedBy(message.sender());
+		}
+		switch (message) {
+			case Summary summary -> {
+				this.repair.deferExchangeIfAbsent(summary.sender());
+				this.catchUp.onSummary(summary.sender());
+				this.responder.onSummary(summary);
+			}
+			case Request request -> {
+				this.handover.onRequest(request.sender());
+				this.responder.onRequest(request);
+			}
+			case Digest digest -> {
+				if (!this.catchUp.onDigest(digest) && !this.handover.onDigest(digest)) {
+					this.repair.onDigest(digest);
+				}
+			}
+			case Difference reply when reply.last() -> this.transfer.onReply(reply);
+			case Difference difference -> this.responder.onDifference(difference);
+			case Unavailable reply -> {
+				boolean first = !reply.open() && this.context.holders().onDeclined(reply.sender());
+				this.catchUp.onDeclined(reply);
+				this.handover.onDeclined(reply);
+				this.repair.onDeclined(reply, first);
+			}
+		}
+	}
+
+	// The messages of the topic
+
 	@Override
 	public void onMessage(Topic.Delivery delivery) {
 		byte[] message = delivery.payload();
-		String sender = delivery.sender();
-		this.metrics.add(Counter.BYTES_RECEIVED, message.length);
-		this.exchange.reconsiderPeer(sender);
-		if (message.length == 1 && message[0] == TYPE_RESYNC) {
-			this.exchange.exchangeSoon(sender);
+		String from = delivery.sender();
+		ChannelCounters metrics = this.context.metrics();
+		metrics.add(Counter.BYTES_RECEIVED, message.length);
+		this.context.holders().onChannelUsedBy(from);
+		if (message.length == 1 && message[0] == ChangeSender.TYPE_RESYNC) {
+			this.repair.exchangeSoon(from);
 		}
-		else if (message.length == 0 || message[0] != TYPE_CHANGE) {
-			this.metrics.increment(Counter.REFUSED);
+		else if (message.length == 0 || message[0] != ChangeSender.TYPE_CHANGE) {
+			metrics.increment(Counter.REFUSED);
 		}
-		else if (!this.exchange.refuseIfOversized(message.length - 1)) {
-			this.metrics.increment(Counter.CHANGES_RECEIVED);
-			this.exchange.catchUp().onChannelUsed();
+		else if (!this.sender.refuseIfOversized(message.length - 1)) {
+			metrics.increment(Counter.CHANGES_RECEIVED);
+			this.catchUp.onChannelUsed();
 			// A change can arrive before gossip has delivered its sender's channels tag.
 			// The state may reject a change from a member that it does not know yet, so
 			// exchange states with the sender once it appears.
-			this.exchange.deferExchangeIfAbsent(sender);
+			this.repair.deferExchangeIfAbsent(from);
 			byte[] change = Arrays.copyOfRange(message, 1, message.length);
-			this.stateCalls.call(change.length, (replica) -> replica.merge(change),
-					() -> this.exchange.exchangeSoon(sender));
+			this.context.stateCalls()
+				.call(change.length, (replica) -> replica.merge(change), () -> this.repair.exchangeSoon(from));
 		}
 	}
 
 	@Override
-	public void onMessagesLost(String sender, long count) {
-		this.exchange.exchangeSoon(sender);
+	public void onMessagesLost(String from, long count) {
+		this.repair.exchangeSoon(from);
 	}
 
 	@Override
 	public boolean isReady() {
-		return this.stateCalls.isReady();
+		return this.context.stateCalls().isReady();
 	}
 
-	StateChannelConfig config() {
-		return this.config;
+	@Override
+	public boolean isReceiver(String member) {
+		return this.context.holders().isInScope(member);
 	}
 
-	boolean isLeaving() {
-		return this.leaving;
+	// What the earlier parts report to the later ones
+
+	@Override
+	public void onLocalChange() {
+		this.transfer.onLocalChange();
+		this.handover.onLocalChange();
+		this.catchUp.onLocalChange();
 	}
 
-	boolean isClosed() {
-		return this.closed;
+	@Override
+	public void onChangeDeferred() {
+		this.handover.onChangeDeferred();
 	}
 
-	void open(Topics topics) {
-		this.topic = topics.open(TOPIC_PREFIX + name(), Topic.Kind.STATE, this);
-		this.exchange.start();
+	@Override
+	public void onAcknowledgmentsStalled() {
+		this.repair.exchangeSoon();
 	}
 
-	/** Called when a member that supports channels has appeared. */
-	void onMemberAppeared(String member, boolean wasAlone) {
-		this.exchange.onMemberAppeared(member, wasAlone);
+	private void onMessageEnded(boolean delivered) {
+		this.repair.onMessageEnded(delivered);
 	}
 
-	boolean isLocalMemberYoungerThan(ClusterMember other) {
-		return this.localMember == null || PeerSearch.BY_AGE.compare(other, this.localMember) < 0;
+	@Override
+	public void onPageReceived() {
+		this.catchUp.onPageReceived();
 	}
 
-	void onMemberChanged(ClusterMember member, boolean known) {
-		if (member.name().equals(this.localName)) {
-			this.localMember = member;
+	@Override
+	public void onMerged(StateTransfer.Merged merged) {
+		if (merged.page()) {
+			this.catchUp.onPageMerged(merged);
 		}
-		else if (!this.members.containsKey(member.name())) {
-			this.exchange.onMemberGone(member.name());
+		// Under steady writes, each follow-up would otherwise cause more of them.
+		if (merged.changedByPeer()) {
+			this.repair.scheduleFollowUps();
 		}
-		this.exchange.reconsiderPeer(member.name());
-		this.stateCalls.onMemberChanged(member, known);
 	}
 
-	void receive(ChannelMessage message, int bytes) {
-		this.metrics.add(Counter.BYTES_RECEIVED, bytes);
-		if (!this.exchange.refuseIfOversized(bytes)) {
-			this.exchange.receive(message);
-		}
+	@Override
+	public void onDropped() {
+		this.repair.exchangeSoon();
+	}
+
+	@Override
+	public void onCatchUpEnded() {
+		this.repair.onCatchUpEnded();
 	}
 
 	/** Runs a task on the event loop, after the channel has been opened there. */
 	void runOnEventLoop(Runnable work) {
-		if (this.runtime.inEventLoop() && this.topic != null) {
+		if (this.context.runtime().inEventLoop() && this.topic != null) {
 			work.run();
 		}
 		else {
-			this.runtime.execute(work);
+			this.context.runtime().execute(work);
 		}
 	}
 

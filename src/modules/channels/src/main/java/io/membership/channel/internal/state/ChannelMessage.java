@@ -5,7 +5,7 @@ import io.membership.internal.spi.ByteWriter;
 import io.membership.internal.spi.WireException;
 
 /**
- * A message of a {@link ChannelExchange}: the body of an extension message on a stream.
+ * A message of a {@link StateTransfer}: the body of an extension message on a stream.
  * <pre>
  * version 01 | kind | channel: text | sender: text | exchange: number | rest
  * </pre>
@@ -58,20 +58,42 @@ sealed interface ChannelMessage {
 	 * @param exchange number of the exchange
 	 * @param last whether this message ends the exchange; if not, the receiver sends back
 	 * the part that the sender lacks
-	 * @param digest digest of the sender's state. In the last message it is empty, or one
-	 * byte if the sender has begun to leave
+	 * @param digest digest of the sender's state. In the last message, it is the sender's
+	 * {@link Standing} instead
 	 * @param difference the part to merge; empty for nothing
 	 */
 	record Difference(String channel, String sender, long exchange, boolean last, byte[] digest,
 			byte[] difference) implements ChannelMessage {
 
-		static Difference last(String channel, String sender, long exchange, boolean leaving, byte[] difference) {
-			return new Difference(channel, sender, exchange, true, new byte[leaving ? 1 : 0], difference);
+		static Difference last(String channel, String sender, long exchange, Standing standing, byte[] difference) {
+			byte[] encoded = switch (standing) {
+				case COMPLETE -> new byte[0];
+				case LEAVING -> new byte[] { 0 };
+				case INCOMPLETE -> new byte[] { 1 };
+			};
+			return new Difference(channel, sender, exchange, true, encoded, difference);
 		}
 
-		boolean isFromLeavingMember() {
-			return this.last && this.digest.length > 0;
+		/** Returns the standing of the sender of a last message. */
+		Standing standing() {
+			if (this.digest.length == 0) {
+				return Standing.COMPLETE;
+			}
+			return (this.digest[0] == 1) ? Standing.INCOMPLETE : Standing.LEAVING;
 		}
+
+	}
+
+	/** What the copy of a member is worth to the one that has begun the exchange. */
+	enum Standing {
+
+		COMPLETE,
+
+		/** The member has begun to leave. */
+		LEAVING,
+
+		/** The member has had no room for some entries. */
+		INCOMPLETE
 
 	}
 
@@ -97,8 +119,10 @@ sealed interface ChannelMessage {
 	 * @param channel name of the channel
 	 * @param sender name of the sender
 	 * @param exchange number of the exchange
+	 * @param open whether the sender has opened the channel; sent as an optional last
+	 * byte
 	 */
-	record Unavailable(String channel, String sender, long exchange) implements ChannelMessage {
+	record Unavailable(String channel, String sender, long exchange, boolean open) implements ChannelMessage {
 	}
 
 	static byte[] encode(ChannelMessage message) {
@@ -126,6 +150,9 @@ sealed interface ChannelMessage {
 		}
 		else if (message instanceof Unavailable unavailable) {
 			out.u8(5).text(unavailable.channel()).text(unavailable.sender()).varint(unavailable.exchange());
+			if (unavailable.open()) {
+				out.u8(1);
+			}
 		}
 		return out.toByteArray();
 	}
@@ -144,7 +171,7 @@ sealed interface ChannelMessage {
 			case 3 -> new Difference(channel, in.text(MAX_NAME_BYTES), in.varint(), in.u8() == 1,
 					in.bytes(Integer.MAX_VALUE - 8), in.readRemaining());
 			case 4 -> new Request(channel, in.text(MAX_NAME_BYTES), in.varint(), in.readRemaining().length > 0);
-			case 5 -> new Unavailable(channel, in.text(MAX_NAME_BYTES), in.varint());
+			case 5 -> new Unavailable(channel, in.text(MAX_NAME_BYTES), in.varint(), in.readRemaining().length > 0);
 			default -> throw WireException.unknownType("channel message of kind " + kind);
 		};
 	}

@@ -2,9 +2,11 @@ package io.membership.channel.internal.state;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -14,6 +16,7 @@ import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
+import io.membership.channel.internal.Audience;
 import io.membership.channel.internal.ChannelStatus;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.TopicMetrics;
@@ -50,6 +53,9 @@ public final class DefaultChannels implements InternalChannels, ProtocolExtensio
 	/** Guarded by this object. */
 	private final List<Consumer<String>> observers = new ArrayList<>();
 
+	/** The scopes of this member's maps. Guarded by this object. */
+	private final Set<String> scopes = new HashSet<>();
+
 	private volatile Duration handoverTimeout = DEFAULT_HANDOVER_TIMEOUT;
 
 	private DefaultChannels(Membership membership) {
@@ -60,7 +66,12 @@ public final class DefaultChannels implements InternalChannels, ProtocolExtensio
 	}
 
 	@Override
-	public synchronized StateChannel open(StateChannelConfig settings, ReplicatedState state) {
+	public StateChannel open(StateChannelConfig settings, ReplicatedState state) {
+		return open(settings, state, Audience.APPLICATION);
+	}
+
+	@Override
+	public synchronized StateChannel open(StateChannelConfig settings, ReplicatedState state, Audience audience) {
 		DefaultStateChannel previous = this.channelsByName.get(settings.name());
 		if (previous != null) {
 			if (!previous.hasOutlivedItsRun()) {
@@ -68,8 +79,8 @@ public final class DefaultChannels implements InternalChannels, ProtocolExtensio
 			}
 			previous.close();
 		}
-		DefaultStateChannel channel = new DefaultStateChannel(this, settings, state,
-				this.channelMetrics.computeIfAbsent(settings.name(), (name) -> new ChannelCounters()));
+		DefaultStateChannel channel = new DefaultStateChannel(this, new ChannelDefinition(settings, state, audience,
+				this.channelMetrics.computeIfAbsent(settings.name(), (name) -> new ChannelCounters())));
 		OpenChannels current = this.openChannels;
 		if (current != null && !current.isStopped()) {
 			channel.begin(current);
@@ -77,6 +88,18 @@ public final class DefaultChannels implements InternalChannels, ProtocolExtensio
 		this.channelsByName.put(settings.name(), channel);
 		this.observers.forEach((observer) -> observer.accept(settings.name()));
 		return channel;
+	}
+
+	@Override
+	public synchronized void announceScope(String scope) {
+		OpenChannels current = this.openChannels;
+		if (this.scopes.add(scope) && current != null && !current.isStopped()) {
+			current.announceScope(onlyScope());
+		}
+	}
+
+	private @Nullable String onlyScope() {
+		return (this.scopes.size() == 1) ? this.scopes.iterator().next() : null;
 	}
 
 	@Override
@@ -107,10 +130,16 @@ public final class DefaultChannels implements InternalChannels, ProtocolExtensio
 	}
 
 	@Override
+	public boolean isComplete(StateChannel channel) {
+		Channel current = ((DefaultStateChannel) channel).current();
+		return current != null && current.isComplete();
+	}
+
+	@Override
 	public synchronized List<ChannelStatus> statuses() {
 		return this.channelsByName.values()
 			.stream()
-			.map((channel) -> new ChannelStatus(channel.name(), isCaughtUp(channel), channel.stateBytes(),
+			.map((channel) -> new ChannelStatus(channel.name(), isComplete(channel), channel.stateBytes(),
 					channel.metrics().bytesSent(), channel.metrics().bytesReceived()))
 			.toList();
 	}
@@ -156,6 +185,7 @@ public final class DefaultChannels implements InternalChannels, ProtocolExtensio
 	public synchronized ExtensionHandler start(ExtensionHost context) {
 		OpenChannels started = new OpenChannels(context, this.topicMetrics);
 		this.openChannels = started;
+		started.announceScope(onlyScope());
 		try {
 			// Set the tag before a channel is open, so that it is part of the join.
 			context.checkTagFits();

@@ -6,7 +6,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.membership.channel.ChannelMetrics;
-import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannel;
 import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.SizedState;
@@ -23,28 +22,21 @@ final class DefaultStateChannel implements StateChannel {
 
 	private final DefaultChannels owner;
 
-	private final StateChannelConfig config;
-
-	private final ReplicatedState state;
-
-	private final ChannelCounters metrics;
+	private final ChannelDefinition definition;
 
 	private volatile @Nullable Run latestRun;
 
 	private volatile boolean restarted;
 
-	DefaultStateChannel(DefaultChannels owner, StateChannelConfig config, ReplicatedState state,
-			ChannelCounters metrics) {
+	DefaultStateChannel(DefaultChannels owner, ChannelDefinition definition) {
 		this.owner = owner;
-		this.config = config;
-		this.state = state;
-		this.metrics = metrics;
+		this.definition = definition;
 	}
 
 	/** Opens the channel in a run of the member. */
 	void begin(OpenChannels channels) {
 		this.restarted = this.latestRun != null;
-		this.latestRun = new Run(channels, channels.open(this.config, this.state, this.metrics));
+		this.latestRun = new Run(channels, channels.open(this.definition));
 	}
 
 	/** Returns whether the run in which the application opened it has ended. */
@@ -53,11 +45,11 @@ final class DefaultStateChannel implements StateChannel {
 	}
 
 	StateChannelConfig config() {
-		return this.config;
+		return this.definition.config();
 	}
 
 	@Nullable Long stateBytes() {
-		if (this.state instanceof SizedState sized) {
+		if (this.definition.state() instanceof SizedState sized) {
 			return sized.usedBytes();
 		}
 		Channel channel = current();
@@ -72,14 +64,14 @@ final class DefaultStateChannel implements StateChannel {
 
 	@Override
 	public String name() {
-		return this.config.name();
+		return config().name();
 	}
 
 	@Override
 	public void broadcast(byte[] change) {
-		if (change.length > this.config.maxStateBytes()) {
+		if (change.length > config().maxStateBytes()) {
 			throw new IllegalArgumentException("A change of " + change.length + " bytes is over the limit of "
-					+ this.config.maxStateBytes() + " bytes of channel '" + name() + "'");
+					+ config().maxStateBytes() + " bytes of channel '" + name() + "'");
 		}
 		// Otherwise, the exchange at the next start carries the change.
 		ifRunning((channel) -> channel.broadcast(change));
@@ -107,7 +99,7 @@ final class DefaultStateChannel implements StateChannel {
 
 	@Override
 	public ChannelMetrics metrics() {
-		return this.metrics;
+		return this.definition.metrics();
 	}
 
 	@Override

@@ -4,40 +4,44 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
+import io.membership.channel.ReplicatedState;
 import io.membership.channel.internal.PagedState;
-import io.membership.internal.spi.ExtensionHost;
+import io.membership.channel.internal.state.ChannelMessage.Difference;
+import io.membership.channel.internal.state.ChannelMessage.Digest;
+import io.membership.channel.internal.state.ChannelMessage.Standing;
+import io.membership.channel.internal.state.ChannelMessage.Unavailable;
+import io.membership.channel.internal.state.MessageSender.Route;
+import io.membership.internal.spi.Cancellable;
 import io.membership.internal.spi.LruMap;
-import io.membership.internal.spi.NodeRuntime;
+import io.membership.internal.spi.SafeText;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Ensures that another member has merged the local copy, for a flush of deferred changes
- * and before this member leaves. It uses the exchange of a catch-up, whose last message
- * is sent only after the requester's difference has been merged. Confined to the event
- * loop, where its futures complete.
+ * Ensures that a holder with a complete copy has merged the local one, for a flush and
+ * before this member leaves. It uses the exchange of a catch-up, whose last message is
+ * sent only after the requester's difference has been merged. Confined to the event loop,
+ * where its futures complete.
  */
 final class Handover {
-
-	/** A difference that was sent. The last one completes what its receiver lacks. */
-	private record Page(boolean last, int nextCursor) {
-	}
 
 	/** A member that has asked for the state this recently may still be fetching it. */
 	private static final long FETCHING_WINDOW_NANOS = 10_000_000_000L;
 
-	private static final int MAX_REMEMBERED_REQUESTERS = 256;
+	private static final int MAX_REMEMBERED = 256;
 
-	private final NodeRuntime runtime;
+	private final ChannelContext context;
 
-	private final ChannelExchange exchange;
+	private final StateTransfer transfer;
 
 	private final PeerSearch search;
 
-	private final Map<String, Long> requestedAtNanosByMember = new LruMap<>(MAX_REMEMBERED_REQUESTERS);
+	private final Map<String, Long> requestedAtNanosByMember = new LruMap<>(MAX_REMEMBERED);
 
 	/** The callers whose changes the current round covers. */
 	private final List<CompletableFuture<Boolean>> waiting = new ArrayList<>();
@@ -45,76 +49,87 @@ final class Handover {
 	/** The callers that came later, and need another round. */
 	private final List<CompletableFuture<Boolean>> queued = new ArrayList<>();
 
-	/** What the exchanges of this round have sent. */
-	private final Map<Long, Page> pagesByExchange = new LruMap<>(MAX_REMEMBERED_REQUESTERS);
-
 	/** Where the page of each exchange of this round begins. */
-	private final Map<Long, Integer> cursorsByExchange = new LruMap<>(MAX_REMEMBERED_REQUESTERS);
+	private final Map<Long, Integer> cursorsByExchange = new LruMap<>(MAX_REMEMBERED);
 
-	private long deferredCount;
+	/** A holder that has had no room for the state in this round. */
+	private @Nullable String incompleteHolder;
 
-	private long deferredBeforeRound;
+	private boolean leaving;
 
-	private long confirmedCount;
+	/** Counts the local changes, and the deferrals as changes of their own. */
+	private long changeCount;
 
-	Handover(ExtensionHost host, ChannelExchange exchange, StateCalls stateCalls, Map<String, ClusterMember> members) {
-		this.runtime = host.runtime();
-		this.exchange = exchange;
-		// In a rolling update, the younger members are the ones that stay.
-		this.search = new PeerSearch(host, stateCalls,
-				() -> members.values()
-					.stream()
-					.filter((member) -> member.status() != MemberStatus.LEAVING)
-					.sorted(PeerSearch.BY_AGE.reversed())
-					.toList(),
-				this::sendRequest, () -> endRound(false));
-	}
+	private long latestDeferredChange;
 
-	PeerSearch search() {
-		return this.search;
+	private long latestChangeOfRound;
+
+	private long latestConfirmedChange;
+
+	Handover(ChannelContext context, StateTransfer transfer) {
+		this.context = context;
+		this.transfer = transfer;
+		this.search = new PeerSearch(context, this::candidates, this::sendRequest, () -> true, this::onAllDeclined);
 	}
 
 	/**
-	 * Only the request that directly follows a page continues after it. A repeated one
-	 * may reach a new process of the same name, which lacks the earlier pages.
+	 * In a rolling update, the younger members are the ones that stay. A sole holder does
+	 * not ask the whole cluster at each flush: a member that has opened the channel since
+	 * it declined still gets the changes through the topic.
 	 */
-	private void sendRequest(ClusterMember peer, long exchange) {
-		this.cursorsByExchange.put(exchange, this.search.takeCursor(peer.name()));
-		this.exchange.sendRequest(peer, exchange, true);
+	private List<ClusterMember> candidates() {
+		Holders holders = this.context.holders();
+		boolean asksAll = this.leaving || hasDeferredChanges();
+		return holders.present()
+			.stream()
+			.filter((peer) -> peer.status() != MemberStatus.LEAVING
+					&& (asksAll || !holders.hasJustDeclined(peer.name())))
+			.sorted(Holders.BY_AGE.reversed())
+			.toList();
 	}
 
-	int cursor(long exchange) {
-		return this.cursorsByExchange.getOrDefault(exchange, PagedState.START);
+	void onLocalChange() {
+		this.changeCount++;
 	}
 
 	void onChangeDeferred() {
-		this.deferredCount++;
+		this.latestDeferredChange = ++this.changeCount;
 	}
 
-	/** Returns whether a deferred change may be known only to this member. */
+	/** Returns whether a change has been made since the last handover began. */
+	boolean hasUnconfirmedChanges() {
+		return this.latestConfirmedChange < this.changeCount;
+	}
+
+	/** Returns whether a change that the topic does not carry may be known only here. */
 	boolean hasDeferredChanges() {
-		return this.confirmedCount < this.deferredCount;
+		return this.latestConfirmedChange < this.latestDeferredChange;
+	}
+
+	void onLeave() {
+		this.leaving = true;
 	}
 
 	/**
 	 * Hands the local copy over.
-	 * @return completes with {@code false} if no other member has the channel, and fails
-	 * if none has merged the copy in time
+	 * @return completes with {@code false} if no other holder exists, and fails if none
+	 * of those that exist has merged the copy in time
 	 */
 	CompletableFuture<Boolean> start(Duration timeout) {
+		if (this.context.isClosed()) {
+			return CompletableFuture.failedFuture(failure("it was closed"));
+		}
 		CompletableFuture<Boolean> result = new CompletableFuture<>();
 		this.queued.add(result);
-		this.runtime.schedule(timeout.toNanos(), () -> {
-			if (!result.isDone()) {
-				this.waiting.removeIf(result::equals);
-				this.queued.removeIf(result::equals);
-				beginRoundIfIdle();
-				result
-					.completeExceptionally(new TimeoutException("No other member has confirmed the changes of channel '"
-							+ this.exchange.channelName() + "' within " + timeout + ". " + this.exchange.adviseOnSize()
-							+ " If the state is slow, raise membership.leave.timeout."));
-			}
+		Cancellable timer = this.context.runtime().schedule(timeout.toNanos(), () -> {
+			this.waiting.removeIf(result::equals);
+			this.queued.removeIf(result::equals);
+			beginRoundIfIdle();
+			result.completeExceptionally(new TimeoutException("No other member has confirmed the changes of channel '"
+					+ this.context.name() + "' in time. " + this.context.adviseOnSize()
+					+ " If the state or another member is slow, raise membership.leave.timeout."));
 		});
+		result.whenComplete((_, _) -> timer.cancel());
 		beginRoundIfIdle();
 		return result;
 	}
@@ -125,63 +140,121 @@ final class Handover {
 		failRound("it was closed");
 	}
 
+	void onMemberGone(String member) {
+		this.search.onMemberGone(member);
+	}
+
 	void onRequest(String member) {
-		this.requestedAtNanosByMember.put(member, this.runtime.nanoTime());
+		this.requestedAtNanosByMember.put(member, this.context.runtime().nanoTime());
 	}
 
 	/** Keeps asking a member that declines only because it is still fetching. */
-	void onDeclined(long exchange, String member) {
-		Long requestedAt = this.requestedAtNanosByMember.get(member);
-		if (requestedAt == null || this.runtime.nanoTime() - requestedAt > FETCHING_WINDOW_NANOS) {
-			this.search.onDeclined(exchange, member);
+	void onDeclined(Unavailable reply) {
+		Long requestedAt = this.requestedAtNanosByMember.get(reply.sender());
+		if (requestedAt == null || this.context.runtime().nanoTime() - requestedAt > FETCHING_WINDOW_NANOS) {
+			this.search.onDeclined(reply.exchange(), reply.sender());
 		}
-	}
-
-	void onDifferenceSent(long exchange, boolean complete, int nextCursor) {
-		this.pagesByExchange.put(exchange, new Page(complete, nextCursor));
-		this.search.extendTransfer();
-	}
-
-	boolean isLastPage(long exchange) {
-		Page page = this.pagesByExchange.get(exchange);
-		return page != null && page.last();
 	}
 
 	/**
-	 * Called when the peer has merged the difference. One that is leaving does not count,
-	 * because its own handover may have been computed before the merge.
+	 * Only the request that directly follows a page continues after it. A repeated one
+	 * may reach a new process of the same name, which lacks the earlier pages.
 	 */
-	void onConfirmed(long exchange, String peer, boolean peerIsLeaving) {
-		if (peerIsLeaving) {
-			this.pagesByExchange.remove(exchange);
-			this.search.onDeclined(exchange, peer);
-			this.search.requestNextPage();
+	private void sendRequest(ClusterMember peer, long exchange) {
+		this.cursorsByExchange.put(exchange, this.search.takeCursor(peer.name()));
+		this.transfer.request(peer, exchange, true);
+	}
+
+	/** Sends a page if the digest answers a request of this round, and asks for none. */
+	boolean onDigest(Digest digest) {
+		long exchange = digest.exchange();
+		if (!this.search.owns(exchange, digest.sender())) {
+			return false;
 		}
-		else if (isLastPage(exchange)) {
+		Integer cursor = this.cursorsByExchange.get(exchange);
+		if (cursor != null && this.search.tryBeginTransfer(digest.sender())) {
+			Page page = new Page();
+			this.transfer.answer(digest, cursor, PagedState.END, Route.REQUESTED, (own, difference) -> {
+				page.last = difference.length < ReplicatedState.PAGE_BYTES || own.length == 0;
+				page.nextCursor = this.context.stateCalls().cursorAfter(difference);
+				if (this.search.owns(exchange, digest.sender())) {
+					this.search.extendTransfer();
+				}
+			}, (reply) -> onReply(reply, page));
+		}
+		return true;
+	}
+
+	/**
+	 * Merges the reply only if more pages follow, which could otherwise repeat the
+	 * entries in which the peer is ahead. Other exchanges fetch the rest, if this member
+	 * stays.
+	 */
+	private void onReply(Difference reply, Page page) {
+		long exchange = reply.exchange();
+		String peer = reply.sender();
+		Standing standing = reply.standing();
+		Runnable confirm = () -> {
+			if (this.search.owns(exchange, peer)) {
+				onPageMerged(exchange, peer, standing, page);
+			}
+		};
+		if (standing != Standing.COMPLETE || page.last || reply.difference().length == 0) {
+			confirm.run();
+		}
+		else {
+			this.context.stateCalls().merge(reply.difference(), 0, true, (_) -> confirm.run(), confirm);
+		}
+	}
+
+	/**
+	 * A peer that is leaving does not count, because its own handover may have been
+	 * computed before the merge.
+	 */
+	private void onPageMerged(long exchange, String peer, Standing standing, Page page) {
+		if (standing != Standing.COMPLETE) {
+			this.incompleteHolder = (standing == Standing.INCOMPLETE) ? peer : this.incompleteHolder;
+			this.search.giveUpOn(peer);
+		}
+		else if (page.last) {
 			endRound(true);
 		}
 		else {
-			Page page = this.pagesByExchange.get(exchange);
-			if (page != null) {
-				this.search.advanceCursor(peer, page.nextCursor());
-			}
+			// A late answer to an earlier request would start at the first page again,
+			// which steady writes keep different.
+			this.cursorsByExchange.clear();
+			this.search.advanceCursor(peer, page.nextCursor);
 			this.search.requestNextPage();
+		}
+	}
+
+	private void onAllDeclined() {
+		Optional<String> unreachable = this.context.holders().unreachable();
+		if (this.incompleteHolder != null) {
+			failRound("member '" + SafeText.of(this.incompleteHolder) + "' has no room for all of its state. "
+					+ "Give all members the same heap and membership.limits.memory");
+		}
+		else if (unreachable.isPresent()) {
+			failRound("member '" + SafeText.of(unreachable.get()) + "' holds it too, but cannot be reached. "
+					+ "It is awaited for five minutes, unless you remove it");
+		}
+		else {
+			endRound(false);
 		}
 	}
 
 	private void endRound(boolean merged) {
-		if (!merged && !this.pagesByExchange.isEmpty()) {
-			failRound("the members that had it open are gone");
-			return;
-		}
-		this.confirmedCount = this.deferredBeforeRound;
+		this.latestConfirmedChange = this.latestChangeOfRound;
 		takeWaiting().forEach((result) -> result.complete(merged));
 	}
 
 	private void failRound(String reason) {
-		takeWaiting().forEach((result) -> result
-			.completeExceptionally(new IllegalStateException("No other member has confirmed the changes of channel '"
-					+ this.exchange.channelName() + "': " + reason)));
+		takeWaiting().forEach((result) -> result.completeExceptionally(failure(reason)));
+	}
+
+	private IllegalStateException failure(String reason) {
+		return new IllegalStateException(
+				"No other member has confirmed the changes of channel '" + this.context.name() + "': " + reason);
 	}
 
 	private List<CompletableFuture<Boolean>> takeWaiting() {
@@ -196,14 +269,23 @@ final class Handover {
 			return;
 		}
 		this.search.finish();
-		this.pagesByExchange.clear();
 		this.cursorsByExchange.clear();
+		this.incompleteHolder = null;
 		if (!this.queued.isEmpty()) {
 			this.waiting.addAll(this.queued);
 			this.queued.clear();
-			this.deferredBeforeRound = this.deferredCount;
+			this.latestChangeOfRound = this.changeCount;
 			this.search.start(0);
 		}
+	}
+
+	/** A difference that was sent. The last one completes what its receiver lacks. */
+	private static final class Page {
+
+		private boolean last;
+
+		private int nextCursor;
+
 	}
 
 }

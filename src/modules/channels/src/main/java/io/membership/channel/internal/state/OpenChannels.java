@@ -5,13 +5,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
 import io.membership.MemberStatus;
-import io.membership.channel.ReplicatedState;
-import io.membership.channel.StateChannelConfig;
+import io.membership.channel.internal.state.ChannelMessage.Request;
+import io.membership.channel.internal.state.ChannelMessage.Summary;
+import io.membership.channel.internal.state.ChannelMessage.Unavailable;
 import io.membership.channel.internal.topic.TopicMetrics;
 import io.membership.channel.internal.topic.TopicNetwork;
 import io.membership.channel.internal.topic.Topics;
@@ -21,7 +23,6 @@ import io.membership.internal.spi.ExtensionHandler;
 import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.InternalCluster;
-import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.Transfer;
 import io.membership.internal.spi.WireException;
@@ -45,8 +46,10 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	private final Topics topics;
 
-	/** The present members, other than this one, that support channels. */
-	private final Map<String, ClusterMember> peersWithChannels = new LinkedHashMap<>();
+	private final ChannelTransport transport;
+
+	/** The size of the changes that wait for the event loop. */
+	private final AtomicLong waitingChangeBytes = new AtomicLong();
 
 	private final Map<String, Channel> channelsByName = new LinkedHashMap<>();
 
@@ -56,6 +59,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		this.localName = context.name();
 		this.runtime = context.runtime();
 		this.host = context;
+		this.transport = new ChannelTransport(context);
 		this.topics = new Topics(this.localName, context.runId(), this.runtime, this, context.memory(), metrics);
 	}
 
@@ -79,10 +83,15 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		}
 	}
 
+	/** Any thread. */
+	void announceScope(@Nullable String scope) {
+		this.host.announceScope(scope);
+	}
+
 	/** Opens a channel. Any thread. */
-	Channel open(StateChannelConfig settings, ReplicatedState state, ChannelCounters metrics) {
+	Channel open(ChannelDefinition definition) {
 		checkTagFits();
-		Channel channel = new Channel(this.host, metrics, this.peersWithChannels, settings, state, this::close);
+		Channel channel = new Channel(this.host, this.transport, this.waitingChangeBytes, definition, this::close);
 		// Reserve room for the channels tag before returning, so that tags which the
 		// application sets next cannot use it up.
 		this.host.setTagRequired(true);
@@ -104,36 +113,14 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 
 	private void open(Channel channel) {
 		this.host.setTagRequired(true);
-		if (this.channelsByName.isEmpty()) {
-			// Peers are tracked only while a channel is open, so collect them now.
-			this.host.members().stream().filter(this::isPeerWithChannels).forEach(this::addPeer);
-		}
 		this.channelsByName.put(channel.name(), channel);
 		channel.open(this.topics);
-		this.host.members().forEach((member) -> channel.onMemberChanged(member, true));
 		this.host.announceTagChange();
-		if (!this.peersWithChannels.isEmpty()) {
-			channel.exchangeSoon();
-		}
-	}
-
-	/** Adds or updates a peer, and returns whether it is new. */
-	private boolean addPeer(ClusterMember member) {
-		// memberlist's protocol has no tags, so a peer whose join a Go member has relayed
-		// looks like a Go member itself. Only asking it can tell the two apart.
-		this.host.requestCapabilitiesIfUnknown(member.name());
-		return this.peersWithChannels.put(member.name(), member) == null;
-	}
-
-	private boolean isPeerWithChannels(ClusterMember member) {
-		return member.isPresent() && MemberDetails.of(member).supportsChannels()
-				&& !member.name().equals(this.localName);
 	}
 
 	private void close(Channel channel) {
 		this.channelsByName.remove(channel.name(), channel);
 		if (this.channelsByName.isEmpty()) {
-			this.peersWithChannels.clear();
 			this.host.setTagRequired(false);
 			this.host.announceTagChange();
 		}
@@ -149,15 +136,6 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		if (known && member.name().equals(this.localName)) {
 			this.host.announceTagChange();
 		}
-		else if (known && !this.channelsByName.isEmpty() && isPeerWithChannels(member)) {
-			boolean wasAlone = this.peersWithChannels.isEmpty();
-			if (addPeer(member)) {
-				this.channelsByName.values().forEach((channel) -> channel.onMemberAppeared(member.name(), wasAlone));
-			}
-		}
-		else {
-			this.peersWithChannels.remove(member.name());
-		}
 		// Iterate over a copy, because a state that runs on the event loop may close its
 		// channel in the callback.
 		List.copyOf(this.channelsByName.values()).forEach((channel) -> channel.onMemberChanged(member, known));
@@ -170,11 +148,11 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 	private void replyUnavailable(ChannelMessage request) {
 		InetSocketAddress sender = this.topics.addressOf(request.sender());
 		if (sender != null) {
-			this.host.sendOnStream(sender,
-					new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, ChannelMessage
-						.encode(new ChannelMessage.Unavailable(request.channel(), this.localName, request.exchange()))),
-					() -> {
-					}, (failure) -> logger.debug("Could not decline a request for a channel's state", failure));
+			this.transport.send(request.sender(), sender,
+					ChannelMessage
+						.encode(new Unavailable(request.channel(), this.localName, request.exchange(), false)),
+					request instanceof Request, (_) -> {
+					});
 		}
 	}
 

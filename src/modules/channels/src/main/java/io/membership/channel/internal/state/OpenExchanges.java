@@ -2,83 +2,71 @@ package io.membership.channel.internal.state;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 import io.membership.channel.ChannelMetrics.Counter;
-import io.membership.channel.internal.state.ChannelMessage.Request;
-import io.membership.internal.spi.NodeRuntime;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded set of exchanges that wait for the next message of the other side. Confined
  * to the event loop.
+ *
+ * @param <T> what is needed to continue an exchange
  */
-final class OpenExchanges {
+final class OpenExchanges<T> {
 
 	/** Time after which an exchange without progress is dropped. */
 	private static final long EXPIRY_NANOS = 30_000_000_000L;
 
 	/**
-	 * The shorter expiry for catch-up requests, applied when the set is full. A member
-	 * that catches up asks several peers but continues with only one, so the other
-	 * exchanges never complete.
+	 * The shorter expiry for requests, applied when the set is full. A member that
+	 * catches up asks several peers but continues with only one, so the other exchanges
+	 * never complete.
 	 */
 	private static final long REQUEST_EXPIRY_NANOS = 2_000_000_000L;
 
 	private static final int MAX_WAITING = 64;
 
-	record Waiting(String peer, long sinceNanos, @Nullable Request request) {
-
-		boolean forCatchUp() {
-			return this.request != null;
-		}
-
-		boolean requesterHasCopy() {
-			return this.request != null && this.request.hasCopy();
-		}
-
+	private record Waiting<T>(String peer, long sinceNanos, boolean request, T value) {
 	}
 
-	private final NodeRuntime runtime;
+	private final ChannelContext context;
 
-	private final ChannelCounters metrics;
+	private final Map<Long, Waiting<T>> waitingById = new HashMap<>();
 
-	private final Map<Long, Waiting> waitingById = new HashMap<>();
-
-	OpenExchanges(NodeRuntime runtime, ChannelCounters metrics) {
-		this.runtime = runtime;
-		this.metrics = metrics;
+	OpenExchanges(ChannelContext context) {
+		this.context = context;
 	}
 
 	/**
 	 * Adds an exchange, and returns whether there was room.
-	 * @param request the peer's request, if one has begun the exchange
+	 * @param request whether a request of the peer has begun it
 	 */
-	boolean tryAdd(long exchange, String peer, @Nullable Request request) {
-		long now = this.runtime.nanoTime();
+	boolean tryAdd(long exchange, String peer, boolean request, T value) {
+		long now = this.context.runtime().nanoTime();
 		if (this.waitingById.size() >= MAX_WAITING) {
 			this.waitingById.values()
-				.removeIf((other) -> now
-						- other.sinceNanos() > (other.forCatchUp() ? REQUEST_EXPIRY_NANOS : EXPIRY_NANOS));
+				.removeIf(
+						(other) -> now - other.sinceNanos() > (other.request() ? REQUEST_EXPIRY_NANOS : EXPIRY_NANOS));
 		}
 		if (this.waitingById.size() >= MAX_WAITING) {
 			return false;
 		}
-		this.waitingById.put(exchange, new Waiting(peer, now, request));
+		this.waitingById.put(exchange, new Waiting<>(peer, now, request, value));
 		return true;
 	}
 
 	/** Removes an exchange; counts a refusal if it is not one with this peer. */
-	@Nullable Waiting take(long exchange, String peer) {
-		Waiting expected = this.waitingById.remove(exchange);
+	Optional<T> take(long exchange, String peer) {
+		Waiting<T> expected = this.waitingById.remove(exchange);
 		if (expected == null || !expected.peer().equals(peer)) {
-			this.metrics.increment(Counter.REFUSED);
-			return null;
+			this.context.metrics().increment(Counter.REFUSED);
+			return Optional.empty();
 		}
-		return expected;
+		return Optional.of(expected.value());
 	}
 
 	void removeExpired() {
-		long now = this.runtime.nanoTime();
+		long now = this.context.runtime().nanoTime();
 		this.waitingById.values().removeIf((other) -> now - other.sinceNanos() > EXPIRY_NANOS);
 	}
 

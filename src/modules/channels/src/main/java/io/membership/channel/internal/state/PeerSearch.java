@@ -1,11 +1,11 @@
 package io.membership.channel.internal.state;
 
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
@@ -14,7 +14,6 @@ import io.membership.channel.internal.PagedState;
 import io.membership.internal.spi.Cancellable;
 import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.LruMap;
-import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +24,6 @@ import org.jspecify.annotations.Nullable;
  * first answer leads to a transfer. Confined to the event loop.
  */
 final class PeerSearch {
-
-	/** Sorts older members first. */
-	static final Comparator<ClusterMember> BY_AGE = Comparator
-		.comparingLong((ClusterMember each) -> MemberDetails.of(each).runId())
-		.thenComparing(ClusterMember::name);
 
 	/** The delay between requests grows by this step, up to ten steps. */
 	private static final long BACKOFF_STEP_NANOS = 30_000_000L;
@@ -49,7 +43,12 @@ final class PeerSearch {
 	 */
 	private static final long RESUME_WINDOW_NANOS = 3_000_000_000L;
 
+	/** How long a bystander, which may be unreachable, can delay the search. */
+	private static final long BYSTANDER_WAIT_NANOS = 500_000_000L;
+
 	private final NodeRuntime runtime;
+
+	private final Holders holders;
 
 	private final ExtensionHost host;
 
@@ -58,6 +57,8 @@ final class PeerSearch {
 	private final Supplier<List<ClusterMember>> candidates;
 
 	private final ObjLongConsumer<ClusterMember> requestSender;
+
+	private final BooleanSupplier mayConclude;
 
 	private final Runnable onAllDeclined;
 
@@ -86,16 +87,24 @@ final class PeerSearch {
 
 	private long supportDeadlineNanos;
 
+	private long startedAtNanos;
+
 	private long lastRefusalAtNanos;
 
-	/** The candidates are sorted, and the search begins in their first half. */
-	PeerSearch(ExtensionHost host, StateCalls stateCalls, Supplier<List<ClusterMember>> candidates,
-			ObjLongConsumer<ClusterMember> requestSender, Runnable onAllDeclined) {
-		this.runtime = host.runtime();
-		this.host = host;
-		this.stateCalls = stateCalls;
+	/**
+	 * Creates a search.
+	 * @param candidates sorted; the search begins in their first half
+	 * @param mayConclude returns whether the candidates are all that there are
+	 */
+	PeerSearch(ChannelContext context, Supplier<List<ClusterMember>> candidates,
+			ObjLongConsumer<ClusterMember> requestSender, BooleanSupplier mayConclude, Runnable onAllDeclined) {
+		this.runtime = context.runtime();
+		this.holders = context.holders();
+		this.host = context.host();
+		this.stateCalls = context.stateCalls();
 		this.candidates = candidates;
 		this.requestSender = requestSender;
+		this.mayConclude = mayConclude;
 		this.onAllDeclined = onAllDeclined;
 	}
 
@@ -112,6 +121,7 @@ final class PeerSearch {
 		this.supportDeadlineNanos = now + supportWaitNanos;
 		if (!this.running) {
 			this.running = true;
+			this.startedAtNanos = now;
 			this.randomOffset = this.runtime.random().nextInt(Integer.MAX_VALUE);
 		}
 		if (!this.transferring) {
@@ -177,12 +187,18 @@ final class PeerSearch {
 		return cursor;
 	}
 
-	/** Makes the next page follow the one that was transferred with this member. */
-	void advanceCursor(String member, int cursor) {
-		if (this.running) {
-			this.cursorsByMember.put(member, cursor);
-			this.partner = member;
+	/**
+	 * Makes the next page follow the one that was transferred with this member.
+	 * @return whether the cursor has moved forward
+	 */
+	boolean advanceCursor(String member, int cursor) {
+		if (!this.running) {
+			return false;
 		}
+		int before = cursor(member);
+		this.cursorsByMember.put(member, cursor);
+		this.partner = member;
+		return cursor > before;
 	}
 
 	/** Ends the transfer, and asks the same member for another one. */
@@ -208,6 +224,14 @@ final class PeerSearch {
 				.toList()
 				.forEach(this::ask);
 		}
+	}
+
+	/** Ends the transfer with a member whose copy does not count, and asks the others. */
+	void giveUpOn(String member) {
+		this.declined.add(member);
+		this.unanswered.remove(member);
+		this.lastRefusalAtNanos = this.runtime.nanoTime();
+		requestNextPage();
 	}
 
 	/** Forgets that a member has declined, because it has the state now. */
@@ -271,12 +295,17 @@ final class PeerSearch {
 			.toList();
 	}
 
+	/** Returns whether the search must not end without the answer of a candidate. */
+	private boolean isAwaited(ClusterMember peer) {
+		long now = this.runtime.nanoTime();
+		return !this.declined.contains(peer.name())
+				&& (this.host.isSupportedBy(peer.name()) || now - this.supportDeadlineNanos < 0)
+				&& !(now - this.startedAtNanos > BYSTANDER_WAIT_NANOS && this.holders.isBystander(peer));
+	}
+
 	private boolean finishIfAllDeclined() {
-		boolean waitsForSupport = this.runtime.nanoTime() - this.supportDeadlineNanos < 0;
-		boolean allDeclined = this.candidates.get()
-			.stream()
-			.map(ClusterMember::name)
-			.allMatch((name) -> this.declined.contains(name) || !(waitsForSupport || this.host.isSupportedBy(name)));
+		boolean allDeclined = this.mayConclude.getAsBoolean()
+				&& this.candidates.get().stream().noneMatch(this::isAwaited);
 		if (allDeclined) {
 			finish();
 			this.onAllDeclined.run();

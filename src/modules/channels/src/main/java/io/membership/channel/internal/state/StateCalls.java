@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelMetrics.Counter;
@@ -144,6 +145,18 @@ final class StateCalls {
 			reservation.release();
 		}, dropped);
 		runOrSubmit(call, bytes);
+	}
+
+	/**
+	 * Computes a small result from the state.
+	 * @param then receives it on the event loop
+	 * @param dropped runs instead if too many calls are waiting
+	 */
+	<T> void compute(Function<ReplicatedState, T> work, Consumer<T> then, Runnable dropped) {
+		call(0, (replica) -> {
+			T result = work.apply(replica);
+			this.eventLoop.execute(() -> then.accept(result));
+		}, dropped);
 	}
 
 	/**

@@ -94,6 +94,15 @@ public interface Topic {
 		void onMessagesLost(String sender, long count);
 
 		/**
+		 * Returns whether a member that has channels gets the messages of this member.
+		 * Asked whenever that member changes.
+		 * @return {@code true} by default
+		 */
+		default boolean isReceiver(String member) {
+			return true;
+		}
+
+		/**
 		 * Returns whether the listener can take another message. While it cannot, it is
 		 * polled, and back pressure slows down the senders.
 		 * @return {@code true} by default

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
 import io.membership.channel.Channels;
@@ -128,7 +127,8 @@ class MapPagingTests {
 		this.world.await("the flush", flushed::isDone, MINUTE);
 		assertThat(flushed).failsWithin(Duration.ZERO)
 			.withThrowableThat()
-			.withRootCauseInstanceOf(TimeoutException.class);
+			.havingRootCause()
+			.withMessageContainingAll("'small' has no room", "membership.limits.memory");
 	}
 
 	@ParameterizedTest

@@ -265,7 +265,9 @@ class StateChannelTests {
 		run(2);
 		assertThat(flushed).isNotDone();
 		run(6);
-		assertThat(flushed).isCompleted();
+		assertThat(flushed).isDone();
+		assertThat(flushed.isCompletedExceptionally()).as("the only other holder has merged nothing")
+			.isEqualTo(seconds > 5);
 		awaitAsserted(() -> assertThat(this.nodes.get(1).words.size()).isEqualTo(12_000), 14);
 		assertThat(count(1, Counter.OVERFLOWED) > 0).isEqualTo(seconds > 5);
 	}

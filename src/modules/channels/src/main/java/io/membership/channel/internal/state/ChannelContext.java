@@ -1,0 +1,43 @@
+package io.membership.channel.internal.state;
+
+import java.util.function.BooleanSupplier;
+
+import io.membership.channel.StateChannelConfig;
+import io.membership.internal.spi.ExtensionHost;
+import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.spi.NodeRuntime;
+
+/**
+ * What all parts of one {@link Channel} share.
+ *
+ * @param closed returns whether the channel has been closed
+ */
+record ChannelContext(ExtensionHost host, StateChannelConfig config, ChannelCounters metrics, Holders holders,
+		StateCalls stateCalls, BooleanSupplier closed) {
+
+	String name() {
+		return this.config.name();
+	}
+
+	String localName() {
+		return this.host.name();
+	}
+
+	NodeRuntime runtime() {
+		return this.host.runtime();
+	}
+
+	boolean isClosed() {
+		return this.closed.getAsBoolean();
+	}
+
+	/** Names the setting that limits the size of a state on this member. */
+	String adviseOnSize() {
+		long memory = this.host.memory().share(MemoryBudget.Use.STREAMS).limit();
+		int configured = this.config.maxStateBytes();
+		return "If the state is larger than " + Math.min(memory, configured) + " bytes, "
+				+ ((memory < configured) ? "raise membership.limits.memory."
+						: "raise StateChannelConfig.maxStateBytes, up to 19 MiB, or transfer it in pages.");
+	}
+
+}
