@@ -122,6 +122,7 @@ final class ClusterRuntimeFactory implements ApplicationListener<ApplicationRead
 			UnresolvedPlaceholders.requireResolvedValues(this.environment);
 		}
 		new ProtectionCheck(this.properties, Binder.get(this.environment), node.memberlist()).verify();
+		node.memberlist().setApplicationName(this.environment.getProperty("spring.application.name", ""));
 		node.memberlist().whenFailed((cause) -> {
 			this.failure = cause;
 			breakLivenessIfFailed();

@@ -99,6 +99,19 @@ class RefusedStartupTests {
 		assertThat(context.getBean(Membership.class).allMembers()).extracting("name").containsExactly("new", "old");
 	}
 
+	@Test
+	void onlyItsOwnApplicationRefusesAMemberThatIsAmongItsSeeds() {
+		String foreign = address(this.applications.startAlone("foreign", "spring.application.name=billing",
+				"membership.cluster-name=billing"));
+		int port = Ports.reserve();
+		TestApplications seed = withShortGrace()
+			.withProperties("membership.bind-port=" + port, "membership.join=" + foreign + ",127.0.0.1:" + port)
+			.withInitializer((context) -> context.registerBean(ReplicatedState.class, ReplicatedState::new));
+		assertThatThrownBy(() -> seed.startAlone("same", "spring.application.name=billing"))
+			.hasRootCauseInstanceOf(MembershipJoinException.class);
+		assertThat(seed.startAlone("other", "spring.application.name=shop").isRunning()).isTrue();
+	}
+
 	private void assertRefused(CapturedOutput output, String property, String... settings) {
 		String port = "membership.bind-port=" + Ports.reserve();
 		TestApplications changed = withShortGrace().withProperties(settings)
