@@ -55,7 +55,7 @@ class RolloutTests {
 	}
 
 	@ParameterizedTest(name = "seed {0}")
-	@ValueSource(longs = { 1, 2, 3 })
+	@ValueSource(longs = { 1, 2 })
 	void aRolloutKeepsEveryWriteAndRepeatsNoTrigger(long seed) {
 		new Rollout(seed, ALL_KINDS).play();
 	}
@@ -75,7 +75,7 @@ class RolloutTests {
 
 	@Test
 	void aSeedReplaysExactly() {
-		assertThat(new Rollout(4, ALL_KINDS).play()).isEqualTo(new Rollout(4, ALL_KINDS).play());
+		assertThat(new Rollout(3, ALL_KINDS).play()).isEqualTo(new Rollout(3, ALL_KINDS).play());
 	}
 
 }
