@@ -1,6 +1,7 @@
 package io.membership.gossip;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -266,6 +267,18 @@ class SeedEvidenceTests {
 			.withSeeds((seeds) -> seeds.withAddresses(List.of("127.0.0.1:7946"))), Delegates.none());
 		advance(9);
 		assertThat(List.of(state(old), state(seed))).containsExactly(ArrivalState.FIRST, ArrivalState.FOUND);
+	}
+
+	@Test
+	void aMemberWithoutANetworkDoesNotTakeItsSeedsForAbsent() {
+		InetSocketAddress seed = unusedAddress();
+		SimulatedMember member = this.cluster.startMemberlist("offline", unusedAddress(),
+				(config) -> config
+					.withNetwork((network) -> network.withAdvertiseAddress(InetAddress.getLoopbackAddress()))
+					.withSeeds((seeds) -> seeds.withProvider(listing(seed))),
+				Delegates.none());
+		advance(61);
+		assertThat(failure(member)).contains("no network address");
 	}
 
 	@Test

@@ -143,7 +143,13 @@ final class SeedListing {
 	 */
 	private void recordAnswer() {
 		Lookup lookup = this.unresolved;
-		if (lookup == null || (this.fresh && !this.others.isEmpty())) {
+		if (hasNoNetwork()) {
+			this.evidence.onFailed(
+					new Advice("This machine had no network address when the member started.",
+							"Start the application after its host has one, or set membership.advertise-address."),
+					false);
+		}
+		else if (lookup == null || (this.fresh && !this.others.isEmpty())) {
 			this.evidence.onAnswered(this.others, this.listsSelf);
 		}
 		else if (lookup.failure() != null) {
@@ -155,6 +161,15 @@ final class SeedListing {
 							"Check the name server, or correct the seed."),
 					this.listsSelf || failure instanceof InconclusiveLookupException);
 		}
+	}
+
+	/**
+	 * Such a member cannot ask the seeds on other hosts, so their silence is no answer.
+	 */
+	private boolean hasNoNetwork() {
+		return this.localAddress.advertised().getAddress().isLoopbackAddress()
+				&& !this.localAddress.bound().getAddress().isLoopbackAddress()
+				&& this.others.stream().anyMatch((address) -> !address.getAddress().isLoopbackAddress());
 	}
 
 }
