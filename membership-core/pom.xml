@@ -31,6 +31,13 @@
 		<dependency>
 			<groupId>com.google.re2j</groupId>
 			<artifactId>re2j</artifactId>
+			<!-- Its version is newer than Spring Boot's, and Gradle would upgrade the application's jar. -->
+			<exclusions>
+				<exclusion>
+					<groupId>org.jspecify</groupId>
+					<artifactId>jspecify</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<!-- The JSON of keyring files. Not databind: Spring would prefer it to the JSON library of the application. -->
 		<dependency>
