@@ -22,6 +22,7 @@ class ArchitectureTest {
 				DefaultChannels.class,
 				// Application threads write to maps
 				DefaultReplicatedMaps.class, Class.forName("io.membership.channel.internal.map.MapTable"),
+				Class.forName("io.membership.channel.internal.map.MapMemory"),
 				Class.forName("io.membership.channel.internal.map.MapOutbox"));
 	}
 

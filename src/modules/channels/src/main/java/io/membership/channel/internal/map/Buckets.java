@@ -1,18 +1,20 @@
 package io.membership.channel.internal.map;
 
 import java.nio.ByteBuffer;
-import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
 
-import io.membership.channel.ReplicatedState;
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
 import io.membership.internal.spi.WireException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The digest of a map: for each range of key hashes, the number of entries and the sum of
- * their hashes. Each bucket that is not empty is sent as: <pre>
+ * The entries of a map by ranges of key hashes, so that a page visits only its own. The
+ * digest has the number of entries and the sum of their hashes for each bucket that is
+ * not empty: <pre>
  * number of empty buckets before it | number of entries | sum, 8 bytes
- * </pre> Not thread-safe.
+ * </pre> Only those buckets take memory. Not thread-safe.
  */
 final class Buckets {
 
@@ -20,60 +22,115 @@ final class Buckets {
 
 	static final int COUNT = 1 << BITS;
 
-	private final long[] sums = new long[COUNT];
+	private static final int SHARD_SIZE = 16;
 
-	private final int[] counts = new int[COUNT];
-
-	/** At most the encoded size of each bucket, so that a full page is never short. */
-	private final long[] sizes = new long[COUNT];
+	private final @Nullable Bucket[] @Nullable [] shards = new Bucket[COUNT / SHARD_SIZE][];
 
 	static int indexOf(long keyHash) {
 		return (int) (keyHash >>> (Long.SIZE - BITS));
 	}
 
-	/** Adds an entry with the sign 1, and removes it with -1. */
-	void update(MapEntry entry, long keyHash, int sign) {
+	void add(MapEntry entry, long keyHash) {
+		Bucket bucket = getOrCreate(indexOf(keyHash));
+		bucket.sum += entry.versionHash(keyHash);
+		bucket.count++;
+		entry.next = bucket.first;
+		if (bucket.first != null) {
+			bucket.first.previous = entry;
+		}
+		bucket.first = entry;
+	}
+
+	void remove(MapEntry entry, long keyHash) {
 		int index = indexOf(keyHash);
-		this.sums[index] += sign * entry.versionHash(keyHash);
-		this.counts[index] += sign;
-		this.sizes[index] += (long) sign * (entry.size() + MapEntry.MIN_HEADER_BYTES);
+		Bucket bucket = Objects.requireNonNull(get(index));
+		bucket.sum -= entry.versionHash(keyHash);
+		if (--bucket.count == 0) {
+			shardOf(index)[index % SHARD_SIZE] = null;
+		}
+		if (entry.next != null) {
+			entry.next.previous = entry.previous;
+		}
+		if (entry.previous != null) {
+			entry.previous.next = entry.next;
+		}
+		else {
+			bucket.first = entry.next;
+		}
+		// An event that waits must not keep the entry's former neighbors alive.
+		entry.previous = null;
+		entry.next = null;
+	}
+
+	/** Adds the entries of a bucket to a page, unless a peer has the same ones. */
+	void collect(int index, Buckets remote, List<MapEntry> page) {
+		Bucket bucket = get(index);
+		Bucket other = remote.get(index);
+		if (bucket != null && (other == null || other.sum != bucket.sum)) {
+			for (MapEntry entry = bucket.first; entry != null; entry = entry.next) {
+				page.add(entry);
+			}
+		}
 	}
 
 	void write(ByteWriter out) {
 		ByteBuffer sum = ByteBuffer.allocate(Long.BYTES);
 		int next = 0;
 		for (int i = 0; i < COUNT; i++) {
-			if (this.counts[i] > 0) {
-				out.varint(i - next).varint(this.counts[i]).raw(sum.putLong(0, this.sums[i]).array());
+			Bucket bucket = get(i);
+			if (bucket != null) {
+				out.varint(i - next).varint(bucket.count).raw(sum.putLong(0, bucket.sum).array());
 				next = i + 1;
 			}
 		}
 	}
 
+	/** Reads a digest, as buckets without entries. */
 	static Buckets read(ByteReader in) throws WireException {
 		Buckets buckets = new Buckets();
 		int next = 0;
 		while (!in.isAtEnd()) {
 			// After the last bucket, the limit is negative and refuses any number.
 			int index = next + in.boundedVarint(COUNT - 1 - next);
-			buckets.counts[index] = in.boundedVarint(Integer.MAX_VALUE);
-			buckets.sums[index] = ByteBuffer.wrap(in.raw(Long.BYTES)).getLong();
+			Bucket bucket = buckets.getOrCreate(index);
+			bucket.count = in.boundedVarint(Integer.MAX_VALUE);
+			bucket.sum = ByteBuffer.wrap(in.raw(Long.BYTES)).getLong();
 			next = index + 1;
 		}
 		return buckets;
 	}
 
-	/** Selects a page of the buckets that differ, in order, beginning at an index. */
-	BitSet selectPage(Buckets remote, int start) {
-		BitSet page = new BitSet(COUNT);
-		long bytes = 0;
-		for (int i = start; i < COUNT && bytes < ReplicatedState.PAGE_BYTES; i++) {
-			if (this.counts[i] > 0 && this.sums[i] != remote.sums[i]) {
-				page.set(i);
-				bytes += this.sizes[i];
-			}
+	private @Nullable Bucket get(int index) {
+		@Nullable Bucket[] shard = this.shards[index / SHARD_SIZE];
+		return (shard != null) ? shard[index % SHARD_SIZE] : null;
+	}
+
+	private Bucket getOrCreate(int index) {
+		Bucket bucket = get(index);
+		if (bucket == null) {
+			bucket = new Bucket();
+			shardOf(index)[index % SHARD_SIZE] = bucket;
 		}
-		return page;
+		return bucket;
+	}
+
+	private @Nullable Bucket[] shardOf(int index) {
+		@Nullable Bucket[] shard = this.shards[index / SHARD_SIZE];
+		if (shard == null) {
+			shard = new Bucket[SHARD_SIZE];
+			this.shards[index / SHARD_SIZE] = shard;
+		}
+		return shard;
+	}
+
+	private static final class Bucket {
+
+		private long sum;
+
+		private int count;
+
+		private @Nullable MapEntry first;
+
 	}
 
 }

@@ -30,6 +30,8 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 
 	private final ValueCodec codec;
 
+	private final MapState state;
+
 	private final MapTable table;
 
 	private final StateChannel channel;
@@ -40,20 +42,21 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 
 	private final IntSupplier writer;
 
-	DefaultReplicatedMap(String name, ValueCodec codec, MapTable table, StateChannel channel, MapOutbox outbox,
+	DefaultReplicatedMap(String name, ValueCodec codec, MapState state, StateChannel channel, MapOutbox outbox,
 			MapClock clock, IntSupplier writer) {
 		this.name = name;
 		this.codec = codec;
-		this.table = table;
+		this.state = state;
+		this.table = state.table();
 		this.channel = channel;
 		this.outbox = outbox;
 		this.clock = clock;
 		this.writer = writer;
-		this.view = Collections.unmodifiableMap(new MapView<>(table));
+		this.view = Collections.unmodifiableMap(new MapView<>(this.table, state.values()));
 		// A time to live starts on arrival. Without the writer's tombstone, a write
 		// delayed by a pause or a partition would appear after its end, and stay.
-		table.onExpiry((tombstone) -> {
-			if (tombstone.writer() == writer.getAsInt()) {
+		this.table.onTombstone((tombstone) -> {
+			if (tombstone.writer() == writer.getAsInt() || tombstone.key().equals(MapTable.HORIZON_KEY)) {
 				outbox.add(tombstone);
 			}
 		});
@@ -109,8 +112,8 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 			}
 		});
 		this.outbox.send();
-		this.table.markLoaded();
-		this.channel.broadcast(this.table.header().toByteArray());
+		this.state.markLoaded();
+		this.channel.broadcast(this.state.header().toByteArray());
 	}
 
 	private MapEntry createEntry(String key, V value, long deadline, boolean loaded) {
@@ -118,7 +121,7 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 		Assert.notNull(value, () -> "A value of map '" + this.name + "' must not be null. Remove the key instead");
 		byte[] keyBytes = MapEntry.utf8(key);
 		Assert.isTrue(isWellFormed(key, keyBytes),
-				() -> "A key of map '" + this.name + "' must not contain an unpaired surrogate");
+				() -> "A key of map '" + this.name + "' must not contain an unpaired surrogate or be the reserved key");
 		byte[] encoded = this.codec.encode(value);
 		long size = (long) keyBytes.length + encoded.length;
 		Assert.isTrue(size <= MapEntry.MAX_BYTES, () -> "A key and a value of " + size + " bytes are over the limit of "
@@ -126,8 +129,8 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 		// Loaders that disagree choose the same winner, and those that agree send
 		// nothing.
 		int tieBreak = loaded ? ByteBuffer.wrap(StableHash.sha256(encoded)).getInt() : this.writer.getAsInt();
-		return new MapEntry(key, 0, tieBreak, deadline, (int) size, encoded, null)
-			.withValue(this.codec.decode(encoded));
+		return this.state.values()
+			.attach(new MapEntry(key, 0, tieBreak, deadline, (int) size, encoded, null), this.codec.decode(encoded));
 	}
 
 	private void requireKey(String key) {
@@ -137,7 +140,7 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 	}
 
 	private static boolean isWellFormed(String key, byte[] keyBytes) {
-		return key.equals(new String(keyBytes, StandardCharsets.UTF_8));
+		return key.equals(new String(keyBytes, StandardCharsets.UTF_8)) && !key.equals(MapTable.HORIZON_KEY);
 	}
 
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -45,7 +44,7 @@ import org.springframework.util.Assert;
  */
 public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastructureBean {
 
-	private record OpenMap<V>(String name, ReplicatedMap<V> map, MapTable table, StateChannel channel, MapOutbox outbox,
+	private record OpenMap<V>(String name, ReplicatedMap<V> map, MapState state, StateChannel channel, MapOutbox outbox,
 			MapEvents<?> events, Runnable loader, AtomicReference<@Nullable CompletableFuture<Void>> loading) {
 	}
 
@@ -62,7 +61,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	/** The maps whose creation has succeeded. */
 	private final List<String> names = new CopyOnWriteArrayList<>();
 
-	private final AtomicLong totalBytes = new AtomicLong();
+	private final MapMemory memory = new MapMemory();
 
 	private final List<Consumer<String>> observers = new CopyOnWriteArrayList<>();
 
@@ -79,8 +78,6 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	private final Consumer<ReplicatedMapEvent<?>> listener;
 
 	private final long retentionMillis;
-
-	private volatile long limitBytes;
 
 	private volatile int writer;
 
@@ -145,7 +142,6 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	private void fetchAndLoad(OpenMap<?> open, Runnable wait) {
 		try {
 			wait.run();
-			open.table().requireComplete();
 			if (needsLoading(open)) {
 				open.loader().run();
 			}
@@ -154,7 +150,8 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		catch (RuntimeException | Error ex) {
 			open.channel().close();
 			open.events().close();
-			open.table().discard();
+			open.state().table().discard();
+			this.memory.remove(open.state().table());
 			this.maps.remove(open);
 			throw ex;
 		}
@@ -168,16 +165,18 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		Assert.state(this.maps.stream().noneMatch((map) -> map.name().equals(name)),
 				() -> "Map '" + name + "' already exists on this member. Create it once, and share it as a bean");
 		ValueCodec codec = new ValueCodec(this.payloads, type.getType());
-		MapEvents<V> events = new MapEvents<>(name, ResolvableType.forType(type), this.member, this.clock,
+		MapValues values = new MapValues(name, codec, this.clock);
+		MapEvents<V> events = new MapEvents<>(name, ResolvableType.forType(type), values, this.member, this.clock,
 				this.listener);
-		MapTable table = new MapTable(name, this.clock, this.retentionMillis, () -> this.limitBytes, this.totalBytes,
-				codec::decode, events);
-		StateChannel channel = this.channels.open(StateChannelConfig.of("map." + name + "." + this.scopeHash), table,
+		MapTable table = new MapTable(name, this.clock, this.retentionMillis, this.memory, events);
+		MapState state = new MapState(table, values, this.clock);
+		StateChannel channel = this.channels.open(StateChannelConfig.of("map." + name + "." + this.scopeHash), state,
 				Audience.APPLICATION.withScope(scopeTag()));
-		MapOutbox outbox = new MapOutbox(channel, table, this.clock);
-		DefaultReplicatedMap<V> map = new DefaultReplicatedMap<>(name, codec, table, channel, outbox, this.clock,
+		this.memory.add(table);
+		MapOutbox outbox = new MapOutbox(channel, state, this.clock);
+		DefaultReplicatedMap<V> map = new DefaultReplicatedMap<>(name, codec, state, channel, outbox, this.clock,
 				() -> this.writer);
-		OpenMap<V> open = new OpenMap<>(name, map, table, channel, outbox, events,
+		OpenMap<V> open = new OpenMap<>(name, map, state, channel, outbox, events,
 				() -> map.load(Objects.requireNonNull(loader.get(), "The loader has returned null")),
 				new AtomicReference<>(callerLoads ? CompletableFuture.completedFuture(null) : null));
 		this.maps.add(open);
@@ -212,11 +211,8 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	/**
 	 * Loads each map that has been fetched and that no member had.
 	 * @return fails with an {@link IllegalStateException} if a loader does
-	 * @throws IllegalStateException if a map has not fit, because a rollout to such
-	 * members would lose entries
 	 */
 	public CompletableFuture<?> load() {
-		this.maps.forEach((map) -> map.table().requireComplete());
 		return CompletableFuture.allOf(this.maps.stream().map(this::load).toArray(CompletableFuture[]::new));
 	}
 
@@ -228,7 +224,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 
 	/** Returns a digest of each map by its name. Equal copies have equal digests. */
 	public Map<String, byte[]> digests() {
-		return this.maps.stream().collect(Collectors.toMap(OpenMap::name, (map) -> map.table().digest()));
+		return this.maps.stream().collect(Collectors.toMap(OpenMap::name, (map) -> map.state().digest()));
 	}
 
 	public List<MapStatus> statuses() {
@@ -240,10 +236,11 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	}
 
 	private MapStatus status(OpenMap<?> map) {
-		MapTable table = map.table();
+		MapState state = map.state();
 		return new MapStatus(map.name(), map.channel().name(),
-				table.isLoaded() && this.channels.isComplete(map.channel()), table.size(), table.usedBytes(),
-				this.limitBytes, table.undecodableCount(), table.refusedCount());
+				state.isLoaded() && this.channels.isComplete(map.channel()), state.table().size(), state.usedBytes(),
+				state.table().valueBytes(), this.memory.limit(), state.values().undecodableCount(),
+				state.refusedCount());
 	}
 
 	private synchronized void onStart() {
@@ -257,8 +254,8 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		activate();
 	}
 
-	private void setLimitAndWriter(MemoryBudget memory) {
-		this.limitBytes = memory.limit() / 2;
+	private void setLimitAndWriter(MemoryBudget budget) {
+		this.memory.setLimit(budget.limit() / 2);
 		this.writer = (int) MapEntry.hash(this.member.name() + "/" + this.clock.nextTimestamp());
 	}
 
@@ -282,15 +279,15 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	private void tick(NodeRuntime runtime) {
 		for (OpenMap<?> map : this.maps) {
 			load(map);
-			if (map.table().isExpiryDue()) {
-				runtime.blockingExecutor().execute(map.table()::expire);
+			if (map.state().table().isExpiryDue()) {
+				runtime.blockingExecutor().execute(map.state().table()::expire);
 			}
 		}
 		runtime.schedule(TICK_NANOS, () -> tick(runtime));
 	}
 
 	private boolean needsLoading(OpenMap<?> map) {
-		return !map.table().isLoaded() && this.channels.isCaughtUp(map.channel());
+		return !map.state().isLoaded() && this.channels.isCaughtUp(map.channel());
 	}
 
 	private CompletableFuture<Void> load(OpenMap<?> map) {

@@ -27,6 +27,12 @@ final class MapClock {
 	 */
 	private static final long MAX_LEAD = 1L << (44 + COUNTER_BITS);
 
+	/**
+	 * A minute. Following a clock that is further ahead would stop the timestamps of all
+	 * members until real time has caught up, and writes could no longer be ordered.
+	 */
+	private static final long MAX_FOLLOWED_LEAD = 60_000L << COUNTER_BITS;
+
 	private final AtomicLong latestTimestamp = new AtomicLong();
 
 	private volatile @Nullable Run run;
@@ -51,13 +57,22 @@ final class MapClock {
 		return nanoTime() / 1_000_000;
 	}
 
-	/** Returns a timestamp above all that this member has observed. */
+	/** Returns a timestamp above all that this member has followed. */
 	long nextTimestamp() {
-		return Math.max(this.latestTimestamp.get() + 1, wallClock());
+		long wallClock = wallClock();
+		// This member's own clock may have been ahead.
+		long latest = this.latestTimestamp.updateAndGet((last) -> (last - wallClock > MAX_FOLLOWED_LEAD) ? 0 : last);
+		return Math.max(latest + 1, wallClock);
+	}
+
+	/** Returns whether a timestamp is too far ahead for this clock to follow. */
+	boolean isFarAhead(long timestamp) {
+		return timestamp - wallClock() > MAX_FOLLOWED_LEAD;
 	}
 
 	/**
-	 * Advances the clock to the timestamp of a local or remote write.
+	 * Advances the clock to the timestamp of a local or remote write, unless it is far
+	 * ahead.
 	 * @return {@code false} if it is too absurd to accept
 	 */
 	boolean observe(long timestamp) {
@@ -65,8 +80,7 @@ final class MapClock {
 			return timestamp >= 0;
 		}
 		long lead = timestamp - wallClock();
-		// Stay far from the limit, or slower clocks would refuse this member's writes.
-		if (lead < MAX_LEAD / 2) {
+		if (lead <= MAX_FOLLOWED_LEAD) {
 			this.latestTimestamp.accumulateAndGet(timestamp, Math::max);
 		}
 		return lead < MAX_LEAD;

@@ -1,5 +1,6 @@
 package io.membership.channel.internal.map;
 
+import java.lang.ref.SoftReference;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -11,21 +12,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * One version of a key: a value or a tombstone. On the wire: <pre>
  * key | timestamp | writer | remaining milliseconds + 1, or 0 | 00, or 01 and the value
- * </pre>
- *
- * @param key the key
- * @param timestamp see {@link MapClock}; 0 for a loaded entry
- * @param writer breaks ties between equal timestamps
- * @param deadline when a value expires or a tombstone is collected, in
- * {@link MapClock#millis()}
- * @param size the encoded size of the key and the value
- * @param encoded the value's bytes; {@code null} for a tombstone, and for a string that
- * encodes to the same bytes again
- * @param value {@code null} for a tombstone, and for bytes that are not decoded
+ * </pre> A value is in one of these states:
+ * <ul>
+ * <li><em>Text:</em> only the string, which encodes to the same bytes again.
+ * <li><em>Decoded:</em> the bytes and the object. An object can be many times as large as
+ * its bytes, so it is held softly, unless it is a scalar.
+ * <li><em>Encoded:</em> only the bytes, before it is decoded or after the garbage
+ * collector has taken the object.
+ * <li><em>Undecodable:</em> the bytes, and the value that listeners have last seen.
+ * </ul>
  */
-@SuppressWarnings("ArrayRecordComponent") // Never compared, and a wrapper costs memory.
-record MapEntry(String key, long timestamp, int writer, long deadline, int size, byte @Nullable [] encoded,
-		@Nullable Object value) {
+final class MapEntry {
+
+	private record Undecodable(@Nullable MapEntry lastReadable) {
+	}
 
 	static final int MAX_BYTES = 64 * 1024;
 
@@ -37,13 +37,113 @@ record MapEntry(String key, long timestamp, int writer, long deadline, int size,
 	/** What {@link #write} adds to {@link #size} at least. */
 	static final int MIN_HEADER_BYTES = 5;
 
+	/** What it adds at most. */
+	static final int MAX_HEADER_BYTES = 28;
+
 	private static final int OVERHEAD_BYTES = 160;
 
 	/** The bytes, and an estimate for the decoded object. */
 	private static final int MEMORY_PER_BYTE = 3;
 
+	private final String key;
+
+	private final long timestamp;
+
+	private final int writer;
+
+	private final long deadline;
+
+	private final int size;
+
+	private final byte @Nullable [] encoded;
+
+	private volatile @Nullable Object held;
+
+	/** Links the entries of a bucket. Only {@link Buckets} uses the links. */
+	@Nullable MapEntry previous;
+
+	@Nullable MapEntry next;
+
+	/**
+	 * Creates a version.
+	 * @param timestamp see {@link MapClock}; 0 for a loaded entry
+	 * @param writer breaks ties between equal timestamps
+	 * @param deadline when a value expires or a tombstone is collected, in
+	 * {@link MapClock#millis()}
+	 * @param size the encoded size of the key and the value
+	 */
+	MapEntry(String key, long timestamp, int writer, long deadline, int size, byte @Nullable [] encoded,
+			@Nullable Object held) {
+		this.key = key;
+		this.timestamp = timestamp;
+		this.writer = writer;
+		this.deadline = deadline;
+		this.size = size;
+		this.encoded = encoded;
+		this.held = held;
+	}
+
+	static MapEntry tombstone(String key, long timestamp, int writer, long collectAt) {
+		return new MapEntry(key, timestamp, writer, collectAt, utf8(key).length, null, null);
+	}
+
+	String key() {
+		return this.key;
+	}
+
+	long timestamp() {
+		return this.timestamp;
+	}
+
+	int writer() {
+		return this.writer;
+	}
+
+	long deadline() {
+		return this.deadline;
+	}
+
+	int size() {
+		return this.size;
+	}
+
+	byte @Nullable [] encoded() {
+		return this.encoded;
+	}
+
+	/** Returns the object of a text or a decoded value, and otherwise {@code null}. */
+	@Nullable Object value() {
+		Object value = this.held;
+		if (value instanceof SoftReference<?> reference) {
+			return reference.get();
+		}
+		return (value instanceof Undecodable) ? null : value;
+	}
+
 	boolean isTombstone() {
-		return this.encoded == null && this.value == null;
+		return this.encoded == null && this.held == null;
+	}
+
+	boolean isUndecodable() {
+		return this.held instanceof Undecodable;
+	}
+
+	/** Returns the value that listeners know of while this version is the latest. */
+	@Nullable MapEntry lastReadable() {
+		if (this.held instanceof Undecodable undecodable) {
+			return undecodable.lastReadable();
+		}
+		return isTombstone() ? null : this;
+	}
+
+	void setValue(Object decoded) {
+		boolean scalar = decoded instanceof String || decoded instanceof Number || decoded instanceof Boolean
+				|| decoded instanceof Enum;
+		this.held = scalar ? decoded : new SoftReference<>(decoded);
+	}
+
+	void setUndecodable(@Nullable MapEntry replaced) {
+		this.held = new Undecodable((replaced != null) ? replaced.lastReadable() : null);
 	}
 
 	boolean supersedes(@Nullable MapEntry other) {
@@ -56,23 +156,24 @@ record MapEntry(String key, long timestamp, int writer, long deadline, int size,
 		return (this.writer != other.writer) ? this.writer > other.writer : isTombstone() && !other.isTombstone();
 	}
 
-	MapEntry withValue(@Nullable Object decoded) {
-		boolean redundant = decoded instanceof String text && Arrays.equals(utf8(text), this.encoded);
-		return new MapEntry(this.key, this.timestamp, this.writer, this.deadline, this.size,
-				redundant ? null : this.encoded, decoded);
+	/** Returns this version with only the string that its bytes are the UTF-8 of. */
+	MapEntry withText(String text) {
+		return new MapEntry(this.key, this.timestamp, this.writer, this.deadline, this.size, null, text);
 	}
 
 	MapEntry withTimestamp(long newTimestamp) {
-		return new MapEntry(this.key, newTimestamp, this.writer, this.deadline, this.size, this.encoded, this.value);
+		return new MapEntry(this.key, newTimestamp, this.writer, this.deadline, this.size, this.encoded, this.held);
 	}
 
 	MapEntry toTombstone(long collectAt) {
-		return new MapEntry(this.key, this.timestamp, this.writer, collectAt, utf8(this.key).length, null, null);
+		return tombstone(this.key, this.timestamp, this.writer, collectAt);
 	}
 
-	/** Returns the estimated memory, which is the same on every member. */
+	/** Returns the estimated memory. */
 	long weight() {
-		return OVERHEAD_BYTES + (long) MEMORY_PER_BYTE * this.size;
+		MapEntry readable = isUndecodable() ? lastReadable() : null;
+		int retained = (readable != null) ? readable.size : 0;
+		return OVERHEAD_BYTES + Math.max((long) MEMORY_PER_BYTE * this.size, this.size + retained);
 	}
 
 	/** Returns the contribution to the digest, given the {@link #hash} of the key. */
@@ -83,7 +184,7 @@ record MapEntry(String key, long timestamp, int writer, long deadline, int size,
 	void write(ByteWriter out, long now) {
 		out.text(this.key).varint(this.timestamp).varint(Integer.toUnsignedLong(this.writer));
 		out.varint((this.deadline == NEVER) ? 0 : Math.max(0, this.deadline - now) + 1);
-		byte[] bytes = (this.encoded == null && this.value instanceof String text) ? utf8(text) : this.encoded;
+		byte[] bytes = (this.encoded == null && this.held instanceof String text) ? utf8(text) : this.encoded;
 		if (bytes != null) {
 			out.u8(1).bytes(bytes);
 		}
@@ -100,8 +201,7 @@ record MapEntry(String key, long timestamp, int writer, long deadline, int size,
 		int writer = (int) in.varint();
 		long remaining = in.varint() - 1;
 		byte[] encoded = (in.boundedVarint(1) == 1) ? in.bytes(MAX_BYTES - keyBytes.length) : null;
-		if (remaining < ((encoded != null) ? -1 : 0) || remaining > MAX_DURATION_MILLIS
-				|| !Arrays.equals(utf8(key), keyBytes)) {
+		if (remaining < ((encoded != null) ? -1 : 0) || remaining > MAX_DURATION_MILLIS || !isLossless(key, keyBytes)) {
 			throw WireException.malformed("invalid key or duration");
 		}
 		if (encoded == null) {
@@ -110,6 +210,11 @@ record MapEntry(String key, long timestamp, int writer, long deadline, int size,
 		}
 		return new MapEntry(key, timestamp, writer, (remaining < 0) ? NEVER : now + remaining,
 				keyBytes.length + encoded.length, encoded, null);
+	}
+
+	/** Returns whether text that was decoded from UTF-8 encodes to the same bytes. */
+	static boolean isLossless(String text, byte[] bytes) {
+		return text.indexOf('\uFFFD') < 0 || Arrays.equals(utf8(text), bytes);
 	}
 
 	/** Hashes text to 64 bits, because {@link String#hashCode} collides too easily. */

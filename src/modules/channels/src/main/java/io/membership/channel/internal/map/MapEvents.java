@@ -19,7 +19,7 @@ import org.springframework.core.ResolvableType;
  */
 final class MapEvents<V> {
 
-	private record Change(@Nullable Object oldValue, MapEntry entry, boolean expired, boolean local) {
+	private record Change(@Nullable MapEntry old, MapEntry entry, boolean expired, boolean local) {
 	}
 
 	private static final Mailbox.Limits LIMITS = new Mailbox.Limits(4096, 4 * 1024 * 1024);
@@ -28,12 +28,15 @@ final class MapEvents<V> {
 
 	private final ResolvableType valueType;
 
+	private final MapValues values;
+
 	private final Mailbox<Change> mailbox;
 
-	MapEvents(String name, ResolvableType valueType, InternalMemberlist member, MapClock clock,
+	MapEvents(String name, ResolvableType valueType, MapValues values, InternalMemberlist member, MapClock clock,
 			Consumer<? super ReplicatedMapEvent<V>> listener) {
 		this.name = name;
 		this.valueType = valueType;
+		this.values = values;
 		this.mailbox = new Mailbox<>("of map " + name, (change) -> listener.accept(toEvent(change)),
 				(task) -> Objects.requireNonNull(clock.runtime()).blockingExecutor().execute(task), LIMITS,
 				new NetEffect(), new MailboxMetrics(), member.runningListeners(), clock::nanoTime);
@@ -49,22 +52,24 @@ final class MapEvents<V> {
 		this.mailbox.close();
 	}
 
+	/** Listeners see nothing of a value that cannot be decoded. */
 	void onChange(@Nullable MapEntry previous, MapEntry entry, boolean local) {
-		Object oldValue = (previous != null) ? previous.value() : null;
-		if (oldValue != null || entry.value() != null) {
+		MapEntry old = (previous != null) ? previous.lastReadable() : null;
+		if (!entry.isUndecodable() && (old != null || !entry.isTombstone())) {
 			boolean expired = previous != null && entry.isTombstone() && previous.timestamp() == entry.timestamp()
 					&& previous.writer() == entry.writer();
-			this.mailbox.put(new Change(oldValue, entry, expired, local));
+			this.mailbox.put(new Change(old, entry, expired, local));
 		}
 	}
 
 	@SuppressWarnings("unchecked") // The table holds only values of the map's type.
 	private ReplicatedMapEvent<V> toEvent(Change change) {
-		V newValue = (V) change.entry().value();
-		Kind kind = (newValue != null) ? ((change.oldValue() != null) ? Kind.UPDATED : Kind.ADDED)
+		V oldValue = (change.old() != null) ? (V) this.values.read(change.old()) : null;
+		V newValue = change.entry().isTombstone() ? null : (V) this.values.read(change.entry());
+		Kind kind = (newValue != null) ? ((oldValue != null) ? Kind.UPDATED : Kind.ADDED)
 				: (change.expired() ? Kind.EXPIRED : Kind.REMOVED);
-		return new ReplicatedMapEvent<>(this.name, this.valueType, change.entry().key(), (V) change.oldValue(),
-				newValue, kind, change.local());
+		return new ReplicatedMapEvent<>(this.name, this.valueType, change.entry().key(), oldValue, newValue, kind,
+				change.local());
 	}
 
 	private static final class NetEffect implements Mailbox.OverflowPolicy<Change> {
@@ -81,8 +86,8 @@ final class MapEvents<V> {
 
 		@Override
 		public @Nullable Change merge(Change first, Change last) {
-			return (first.oldValue() != null || last.entry().value() != null)
-					? new Change(first.oldValue(), last.entry(), last.expired(), last.local()) : null;
+			return (first.old() != null || !last.entry().isTombstone())
+					? new Change(first.old(), last.entry(), last.expired(), last.local()) : null;
 		}
 
 	}

@@ -15,7 +15,7 @@ final class MapOutbox {
 
 	private final StateChannel channel;
 
-	private final MapTable table;
+	private final MapState state;
 
 	private final MapClock clock;
 
@@ -23,9 +23,9 @@ final class MapOutbox {
 
 	private boolean sendScheduled;
 
-	MapOutbox(StateChannel channel, MapTable table, MapClock clock) {
+	MapOutbox(StateChannel channel, MapState state, MapClock clock) {
 		this.channel = channel;
-		this.table = table;
+		this.state = state;
 		this.clock = clock;
 	}
 
@@ -34,7 +34,7 @@ final class MapOutbox {
 		if (runtime == null) {
 			return;
 		}
-		ByteWriter out = (this.batch != null) ? this.batch : this.table.header();
+		ByteWriter out = (this.batch != null) ? this.batch : this.state.header();
 		this.batch = out;
 		entry.write(out, this.clock.millis());
 		if (out.size() >= MAX_BATCH_BYTES) {

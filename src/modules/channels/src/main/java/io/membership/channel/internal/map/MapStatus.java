@@ -8,10 +8,11 @@ package io.membership.channel.internal.map;
  * @param caughtUp whether it has the cluster's entries, or has been loaded
  * @param entries the number of values
  * @param bytes the estimated memory, including tombstones
+ * @param valueBytes the part of it that values take, which counts against the limit
  * @param maxBytes the limit of all maps together
  * @param undecodable the number of received values that could not be decoded
  * @param refused the number of received entries that were invalid or found no room
  */
-public record MapStatus(String name, String channel, boolean caughtUp, int entries, long bytes, long maxBytes,
-		long undecodable, long refused) {
+public record MapStatus(String name, String channel, boolean caughtUp, int entries, long bytes, long valueBytes,
+		long maxBytes, long undecodable, long refused) {
 }

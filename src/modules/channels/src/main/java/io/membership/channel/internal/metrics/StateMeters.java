@@ -33,7 +33,7 @@ public final class StateMeters implements MeterBinder, AopInfrastructureBean {
 		.withTag("map");
 
 	private static final MeterDefinition USAGE = MeterDefinition.gauge("membership.map.usage", null,
-			"Estimated memory of a map, divided by the limit of all maps. At a sum of 1, writes that add data fail.")
+			"Estimated memory of a map's values, divided by the limit of all maps. At a sum of 1, writes that add data fail.")
 		.withTag("map");
 
 	private static final MeterDefinition IGNORED = MeterDefinition
@@ -69,7 +69,7 @@ public final class StateMeters implements MeterBinder, AopInfrastructureBean {
 		this.maps.forEachMap((name) -> {
 			Tags tags = Tags.of("map", name);
 			meters.gauge(ENTRIES, tags, this, ofMap(name, MapStatus::entries));
-			meters.gauge(USAGE, tags, this, ofMap(name, (status) -> status.bytes() / (double) status.maxBytes()));
+			meters.gauge(USAGE, tags, this, ofMap(name, (status) -> status.valueBytes() / (double) status.maxBytes()));
 			meters.counter(IGNORED, tags.and("reason", "undecodable"), this, ofMap(name, MapStatus::undecodable));
 			meters.counter(IGNORED, tags.and("reason", "refused"), this, ofMap(name, MapStatus::refused));
 		});

@@ -15,8 +15,8 @@ import org.springframework.core.env.Environment;
  *
  * @param scope Scope of map names. Only members with the same scope share a map. Defaults
  * to spring.application.name. Set the same value in applications that share maps.
- * @param tombstoneTimeout How long a removed or expired key is remembered, and counts
- * toward the size limit. A member that is cut off for longer can bring the key back.
+ * @param tombstoneTimeout How long a removed or expired key is remembered, as long as the
+ * maps have room. A member that is cut off for longer can bring the key back.
  */
 @ConfigurationProperties("membership.maps")
 public record MapsProperties(@Nullable String scope, @DefaultValue("24h") Duration tombstoneTimeout) {

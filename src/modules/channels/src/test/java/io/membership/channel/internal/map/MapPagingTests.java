@@ -101,7 +101,7 @@ class MapPagingTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 95, 300 })
+	@ValueSource(ints = { 190, 300 })
 	void aNewcomerWithoutRoomIsRefusedImmediatelyAndDoesNotCountAsCaughtUp(int entries) {
 		Node source = new Node("source", null, MEMORY).fetch();
 		source.fill(keys(entries), "a");
@@ -118,7 +118,7 @@ class MapPagingTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 95, 300 })
+	@ValueSource(ints = { 190, 300 })
 	void aMemberWithoutRoomDoesNotConfirmAHandover(int entries) {
 		Node leaver = new Node("leaver", null, MEMORY).fetch();
 		new Node("small", leaver, 16 << 20).fetch();

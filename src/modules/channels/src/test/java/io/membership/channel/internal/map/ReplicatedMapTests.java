@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -174,8 +173,8 @@ class ReplicatedMapTests {
 		Node a = new Node("a", null);
 		Node b = new Node("b", a);
 		StateChannelConfig config = StateChannelConfig.of("table").withExchangeInterval(Duration.ZERO);
-		MapTable behind = table();
-		MapTable ahead = table();
+		MapState behind = table();
+		MapState ahead = table();
 		StateChannel channel = Channels.of(a.member.cluster()).open(config, behind);
 		Channels.of(b.member.cluster()).open(config, ahead);
 		this.world.advance(MINUTE);
@@ -188,12 +187,12 @@ class ReplicatedMapTests {
 		// A deferred change makes the flush hand over.
 		channel.broadcast(new byte[1_100_000]);
 		this.world.await(channel.flush());
-		assertThat(IntStream.range(0, 60).mapToObj((i) -> ahead.get("own-" + i))).containsOnly("new");
+		assertThat(IntStream.range(0, 60).mapToObj((i) -> ahead.table().get("own-" + i).value())).containsOnly("new");
 		assertThat(channel.metrics().bytesSent()).isLessThan(3L * ReplicatedState.PAGE_BYTES);
 	}
 
 	@Test
-	void aValueThatOneMemberCannotDecodeIsAbsentThereAndStillPassedOn() {
+	void aValueThatOneMemberCannotDecodeIsPresentAndStillPassedOn() {
 		Node a = new Node("a", null);
 		Node b = new Node("b", a);
 		ReplicatedMap<String> text = a.maps.create("typed", String.class);
@@ -202,7 +201,8 @@ class ReplicatedMapTests {
 		text.put("bad", "one");
 		this.world.advance(MINUTE);
 		a.member.stop();
-		assertThat(numbers.asMap()).isEqualTo(Map.of("good", 1));
+		assertThat(numbers.get("good")).isOne();
+		assertThat(numbers.asMap().keySet()).containsOnly("good", "bad");
 		assertThat(b.maps.status("typed").undecodable()).isOne();
 		ReplicatedMap<String> later = new Node("c", b).maps.create("typed", String.class);
 		this.world.advance(MINUTE);
@@ -239,7 +239,7 @@ class ReplicatedMapTests {
 		this.world.heal();
 		this.world.advance(MINUTE);
 		a.map.remove("b0");
-		assertThatIllegalStateException().isThrownBy(() -> a.map.remove("unknown")).withMessageContaining("is full");
+		a.map.remove("unknown");
 		this.world.advance(SECOND);
 		assertThat(List.of(a.map.asMap().size(), b.map.asMap().size())).containsOnly(2 * each - 1);
 	}
@@ -259,17 +259,18 @@ class ReplicatedMapTests {
 	}
 
 	@Test
-	void aMemberThatCannotHoldTheWritesAfterItsCatchUpFailsToLoad() {
-		this.memory = 64 << 20;
+	void aMemberThatCannotHoldTheWritesAfterItsCatchUpStartsButIsNotCaughtUp() {
+		this.memory = 128 << 20;
 		Node a = new Node("a", null);
 		this.memory = 16 << 20;
 		Node b = new Node("b", a);
 		String value = "x".repeat(10_000);
-		IntStream.range(0, 580).forEach((i) -> a.map.put("key-" + i, value));
+		IntStream.range(0, 1160).forEach((i) -> a.map.put("key-" + i, value));
 		this.world.advance(MINUTE);
 		assertThat(a.maps.load()).isCompleted();
-		assertThatIllegalStateException().isThrownBy(b.maps::load)
-			.withMessageContainingAll("Map 'map'", "membership.limits.memory");
+		assertThat(b.maps.load()).isCompleted();
+		assertThat(a.status().caughtUp()).isTrue();
+		assertThat(b.status().caughtUp()).isFalse();
 	}
 
 	@Test
@@ -300,23 +301,23 @@ class ReplicatedMapTests {
 	}
 
 	@Test
-	void entriesOfOtherMembersAreRefusedAtTwiceTheLimit() {
-		MapTable table = table(1000);
+	void entriesOfOtherMembersAreRefusedAtFourTimesTheLimit() {
+		MapState table = table(1000);
 		IntStream.range(0, 100).forEach((i) -> table.merge(entry("key-" + i, 1, "v")));
-		assertThat(table.usedBytes()).isBetween(1001L, 2000L);
-		assertThat(table.refusedCount()).isEqualTo(100 - table.size());
+		assertThat(table.usedBytes()).isBetween(3801L, 4000L);
+		assertThat(table.refusedCount()).isEqualTo(100 - table.table().size());
 	}
 
 	@ParameterizedTest
 	@ValueSource(longs = { -1, Long.MAX_VALUE, 1L << 60 })
 	void anAbsurdTimestampCannotBlockAKey(long timestamp) {
-		MapTable table = table();
-		MapTable peer = table();
+		MapState table = table();
+		MapState peer = table();
 		table.merge(entry("k", timestamp, "absurd"));
 		peer.merge(entry("k", timestamp, "absurd"));
-		table.remove("k", 0);
+		table.table().remove("k", 0);
 		peer.merge(table.snapshot());
-		assertThat(peer.get("k")).isNull();
+		assertThat(peer.table().get("k")).isNull();
 		assertThat(peer.digest()).isEqualTo(table.digest());
 	}
 
@@ -336,8 +337,8 @@ class ReplicatedMapTests {
 
 	@Test
 	void aTransferStartsAgainIfItsSourceFinishesLoadingBetweenPages() {
-		MapTable source = table();
-		MapTable newcomer = table();
+		MapState source = table();
+		MapState newcomer = table();
 		IntStream.range(0, 50).forEach((i) -> source.merge(entry("key-" + i, 0, "x".repeat(60_000))));
 		byte[] page = source.difference(newcomer.digest());
 		newcomer.merge(page);
@@ -394,20 +395,24 @@ class ReplicatedMapTests {
 		assertThatThrownBy(() -> a.map.asMap().clear()).isInstanceOf(UnsupportedOperationException.class);
 	}
 
-	private MapTable table() {
+	private MapState table() {
 		return table(this.memory);
 	}
 
-	private MapTable table(long limit) {
+	private MapState table(long limit) {
 		MapClock clock = new MapClock();
 		InternalMemberlist member = InternalMemberlist
 			.of((this.world.members().isEmpty() ? this.world.start("x") : this.world.members().get(0)).memberlist());
 		clock.start(member.runtime());
 		Consumer<ReplicatedMapEvent<String>> ignore = (event) -> {
 		};
-		return new MapTable("table", clock, RETENTION.toMillis(), () -> limit, new AtomicLong(),
-				new ValueCodec(NUMBERS, String.class)::decode,
-				new MapEvents<>("table", ResolvableType.forClass(String.class), member, clock, ignore));
+		MapMemory memory = new MapMemory();
+		memory.setLimit(limit);
+		MapValues values = new MapValues("table", new ValueCodec(NUMBERS, String.class), clock);
+		MapTable table = new MapTable("table", clock, RETENTION.toMillis(), memory,
+				new MapEvents<>("table", ResolvableType.forClass(String.class), values, member, clock, ignore));
+		memory.add(table);
+		return new MapState(table, values, clock);
 	}
 
 	private static byte[] entry(String key, long timestamp, String value) {
