@@ -42,8 +42,11 @@ public final class MemoryBudget {
 		ANSWERS(20),
 		/** Broadcasts that wait to be gossiped, except those of the application. */
 		BROADCASTS(5),
-		/** Topic messages of this member that may have to be retransmitted. */
-		TOPIC_SEND(3),
+		/** This member's changes of all states, until they are acknowledged. */
+		TOPIC_STATES(25),
+
+		/** This member's remote events, until they are acknowledged. */
+		TOPIC_EVENTS(25),
 
 		/** Received topic messages that wait for an earlier one or for a listener. */
 		TOPIC_REORDER(2),
@@ -54,7 +57,7 @@ public final class MemoryBudget {
 		/**
 		 * Delivered topic messages that this member relays if their sender crashes.
 		 */
-		TOPIC_RELAY(2),
+		TOPIC_RELAY(3),
 		/**
 		 * Messages on streams. The limit applies twice: to those that are still arriving,
 		 * and separately to those that are being handled. Input that waits for a TLS

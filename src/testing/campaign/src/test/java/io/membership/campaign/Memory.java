@@ -15,11 +15,11 @@ final class Memory implements Checker {
 	static final long BUDGET = 4 << 20;
 
 	/**
-	 * The minimum send buffers of two topics with one more segment each, and one largest
-	 * message with the overhead of its segments: a buffer completes a message that it has
-	 * begun, and retains it for a failed member.
+	 * What the topics of a kind can send beyond their share: a window with one more
+	 * segment, and one largest message with the overhead of its segments, because an
+	 * empty queue accepts any message.
 	 */
-	private static final long SEND_BUFFERS = 2 * (128 + 60) * 1024 + Topic.MAX_MESSAGE_BYTES * 5L / 4;
+	private static final long SEND_OVERDRAFT = (128 + 60) * 1024 + Topic.MAX_MESSAGE_BYTES * 5L / 4;
 
 	private final CampaignCluster cluster;
 
@@ -32,7 +32,8 @@ final class Memory implements Checker {
 		for (MemberRun run : this.cluster.applications()) {
 			for (MemoryBudget.Use use : MemoryBudget.Use.values()) {
 				MemoryBudget.Share share = InternalCluster.of(run.cluster).memory().share(use);
-				long limit = Math.max(share.limit(), (use == MemoryBudget.Use.TOPIC_SEND) ? SEND_BUFFERS : 0);
+				boolean sending = use == MemoryBudget.Use.TOPIC_STATES || use == MemoryBudget.Use.TOPIC_EVENTS;
+				long limit = share.limit() + (sending ? SEND_OVERDRAFT : 0);
 				if (share.used() < 0 || share.used() > limit) {
 					return run + " uses " + share.used() + " of " + limit + " bytes for " + use;
 				}

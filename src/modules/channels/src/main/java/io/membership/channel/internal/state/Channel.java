@@ -37,8 +37,6 @@ final class Channel implements Topic.Listener, ChangeSender.Listener, StateTrans
 	/** Only a backstop, because the leave has its own timeout. */
 	private static final Duration MAX_LEAVE_DURATION = Duration.ofMinutes(10);
 
-	private static final String TOPIC_PREFIX = "_channel/";
-
 	/** The part of a flush's timeout in which acknowledgments must make progress. */
 	private static final int STALL_DIVISOR = 20;
 
@@ -91,7 +89,7 @@ final class Channel implements Topic.Listener, ChangeSender.Listener, StateTrans
 	}
 
 	void open(Topics topics) {
-		this.topic = topics.open(TOPIC_PREFIX + name(), Topic.Kind.STATE, this);
+		this.topic = topics.open(Topic.STATE_PREFIX + name(), Topic.Kind.STATE, this);
 		this.changes.open(this.topic);
 		List<ClusterMember> members = this.context.host().members();
 		members.forEach((member) -> this.context.holders().update(member, true));

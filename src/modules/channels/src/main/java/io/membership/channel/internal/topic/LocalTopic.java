@@ -10,7 +10,6 @@ import java.util.Objects;
 import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicPacket.Position;
 import io.membership.channel.internal.topic.TopicPacket.StreamId;
-import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.RateLimit;
 import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
@@ -20,19 +19,14 @@ import org.slf4j.LoggerFactory;
 /**
  * The sending side of a topic. Messages move from a bounded queue into a bounded buffer
  * as fast as the fastest receiver takes them, and stay there until the slowest one has
- * acknowledged them. A full buffer therefore applies back pressure, unless only stalled
- * or failed receivers need its oldest segment: that segment is evicted, and those
- * receivers report the loss. Confined to the event loop.
+ * acknowledged them. A responsive receiver that is a window behind applies back pressure.
+ * Segments that only stalled or failed receivers need are retained until new ones need
+ * their {@linkplain TopicMemory memory}, and those receivers then report the loss.
+ * Confined to the event loop.
  */
 final class LocalTopic implements Topic {
 
 	private static final Logger logger = LoggerFactory.getLogger(LocalTopic.class);
-
-	private static final long MIN_BUFFER_BYTES = 128 * 1024;
-
-	private static final long MAX_BUFFER_BYTES = 8 * 1024 * 1024;
-
-	private static final long MAX_QUEUE_BYTES = 32 * 1024 * 1024;
 
 	/** How long messages are retained for a failed member. */
 	private static final long FAILED_PEER_RETENTION_NANOS = Duration.ofMinutes(5).toNanos();
@@ -47,6 +41,10 @@ final class LocalTopic implements Topic {
 
 	final Kind kind;
 
+	final TopicMemory memory;
+
+	final Receivers receivers;
+
 	/** {@code null} while the topic is closed. */
 	@Nullable Listener listener;
 
@@ -58,8 +56,6 @@ final class LocalTopic implements Topic {
 	private final SendQueue queue;
 
 	private final SegmentBuffer buffer;
-
-	private final long bufferLimitBytes;
 
 	private final RateLimit queueFullWarningRateLimit = new RateLimit(Duration.ofMinutes(1));
 
@@ -76,15 +72,23 @@ final class LocalTopic implements Topic {
 
 	private boolean retaining;
 
-	LocalTopic(Peers peers, String name, Kind kind) {
-		MemoryBudget.Share memory = peers.memory.share(MemoryBudget.Use.TOPIC_SEND);
+	/** The offset in the stream up to which segments may be added to the buffer. */
+	private long windowEndOffset;
+
+	/**
+	 * The offset that the responsive receivers had reached when the window last moved.
+	 */
+	private long acknowledgedOffset;
+
+	LocalTopic(Peers peers, String name, Kind kind, TopicMemory memory) {
 		this.peers = peers;
 		this.name = name;
 		this.kind = kind;
-
-		this.queue = new SendQueue(Math.min(MAX_QUEUE_BYTES, peers.memory.limit() / 4), peers.network.backlog());
-		this.buffer = new SegmentBuffer(memory);
-		this.bufferLimitBytes = Math.max(MIN_BUFFER_BYTES, Math.min(MAX_BUFFER_BYTES, memory.limit() / 2));
+		this.memory = memory;
+		this.receivers = new Receivers(peers);
+		this.queue = new SendQueue(memory, peers.network.backlog());
+		this.buffer = new SegmentBuffer(memory.share);
+		this.windowEndOffset = memory.windowBytes;
 	}
 
 	@Override
@@ -93,15 +97,18 @@ final class LocalTopic implements Topic {
 			throw new IllegalArgumentException(
 					"A message of " + message.length + " bytes exceeds the limit of " + MAX_MESSAGE_BYTES + " bytes");
 		}
-		if (this.queue.offer(message, sent, this.peers.now())) {
+		if (this.queue.offer(message, sent, this.buffer.bytes(), this.peers.now())) {
 			getOrCreateStream().scheduleTransmit();
 			return true;
+		}
+		if (this.kind == Kind.STATE) {
+			return false;
 		}
 		this.peers.metrics.add(TopicMetrics.Counter.REFUSED, 1);
 		if (this.queueFullWarningRateLimit.tryAcquire(this.peers.now())) {
 			logger.warn(
-					"Refusing messages on topic {}: {} bytes are waiting for slower members. Wait for earlier messages to complete before sending more",
-					this.name, this.queue.limitBytes());
+					"Refusing messages on topic {}: {} are waiting for slower members. Wait for earlier messages to complete before sending more",
+					this.name, this.queue.size());
 		}
 		return false;
 	}
@@ -160,6 +167,11 @@ final class LocalTopic implements Topic {
 		this.listener.onMessagesLost(sender, count);
 	}
 
+	void adjustOverdraft(long bytes) {
+		this.overdraftBytes += bytes;
+		this.memory.overdraftBytes += bytes;
+	}
+
 	void reportAbandonedMessages() {
 		if (this.stream == null || this.kind == Kind.STATE) {
 			return;
@@ -175,18 +187,33 @@ final class LocalTopic implements Topic {
 		}
 	}
 
+	/**
+	 * Asks the listener whether a peer is a receiver, and applies the answer.
+	 * @param statusChanged whether to update the stream even if the answer is the same
+	 */
+	void updatePeer(Peer peer, boolean statusChanged) {
+		boolean before = this.receivers.contains(peer);
+		boolean receiver = (this.listener != null && peer.status.isPresent()) ? this.listener.isReceiver(peer.name)
+				: before;
+		this.receivers.update(peer, receiver);
+		if (receiver != before || (receiver && statusChanged)) {
+			updateReceiver(peer);
+		}
+	}
+
 	/** Adds, suspends or removes a receiver. */
-	void updateReceiver(Peer peer) {
+	private void updateReceiver(Peer peer) {
 		if (this.stream == null) {
 			return;
 		}
-		if (peer.status == MemberStatus.FAILED && this.kind != Kind.STATE) {
+		boolean receiver = peer.status != MemberStatus.LEFT && this.receivers.contains(peer);
+		if (receiver && peer.status == MemberStatus.FAILED && this.kind != Kind.STATE) {
 			this.failedAtNanosByPeer.putIfAbsent(peer, this.peers.now());
 		}
 		else {
 			this.failedAtNanosByPeer.remove(peer);
 		}
-		if (peer.status == MemberStatus.LEFT) {
+		if (!receiver) {
 			this.stream.removeReceiver(peer);
 			return;
 		}
@@ -205,7 +232,7 @@ final class LocalTopic implements Topic {
 	private SendStream getOrCreateStream() {
 		if (this.stream == null) {
 			StreamId id = new StreamId(this.peers.localId, this.name, this.peers.runtime.random().nextLong());
-			this.stream = new SendStream(this.peers, id, this.buffer, this::refillBuffer);
+			this.stream = new SendStream(this.peers, this.receivers, id, this.buffer, this::refillBuffer);
 			this.peers.all().forEach(this::updateReceiver);
 		}
 		return Objects.requireNonNull(this.stream);
@@ -222,7 +249,7 @@ final class LocalTopic implements Topic {
 		boolean deferred = end < demand && !this.queue.fills(room) && sending.deferSmallSegment(now);
 		while (!deferred && !this.queue.isEmpty() && this.buffer.end().segment() < demand
 				&& tryFreeBufferSpace(sending, end)) {
-			this.queue.moveSegment(this.buffer, room, this.buffer.bytes() >= this.bufferLimitBytes, callbacks);
+			this.queue.moveSegment(this.buffer, room, !hasBufferSpace(), callbacks);
 		}
 		if (this.buffer.end().segment() > end) {
 			sending.onSegmentsAppended();
@@ -245,22 +272,43 @@ final class LocalTopic implements Topic {
 	private int segmentRoom() {
 		boolean links = !this.retaining && !this.peers.all().isEmpty();
 		for (Peer peer : this.peers.all()) {
-			links &= !peer.needsDatagrams(this.peers.now())
+			links &= !peer.needsDatagrams(this.peers.now()) || !this.receivers.contains(peer)
 					|| !(peer.status.isPresent() || this.failedAtNanosByPeer.containsKey(peer));
 		}
 		return Math.max(links ? TopicPacket.MAX_SEGMENT_BYTES : 0, this.peers.datagramRoom(this.name));
 	}
 
-	/** Evicts segments that no responsive receiver needs, if the buffer is full. */
+	/**
+	 * Moves the window, and evicts segments that no responsive receiver needs, if the
+	 * buffer is full.
+	 */
 	private boolean tryFreeBufferSpace(SendStream sending, long unsent) {
-		long needed = (this.buffer.bytes() >= this.bufferLimitBytes)
-				? Math.min(unsent, sending.firstSegmentNeededByResponsivePeers()) : 0;
-		while (this.buffer.bytes() >= this.bufferLimitBytes && this.buffer.first().segment() < needed) {
-			this.buffer.removeBefore(this.buffer.first().segment() + 1);
+		if (isBufferFull() || !hasBufferSpace()) {
+			long needed = Math.min(unsent, sending.firstSegmentNeededByResponsivePeers());
+			// A receiver that returns far behind must not stop the sender until it has
+			// caught up. The window follows it at half its pace instead.
+			long offset = this.buffer.offsetOf(needed);
+			long followed = this.windowEndOffset + Math.max(0, offset - this.acknowledgedOffset) / 2;
+			this.windowEndOffset = Math.clamp(followed, offset + this.memory.windowBytes,
+					this.buffer.offsetOf(Long.MAX_VALUE) + this.memory.windowBytes);
+			this.acknowledgedOffset = offset;
+			while (isBufferFull() && this.buffer.first().segment() < needed) {
+				this.buffer.removeBefore(this.buffer.first().segment() + 1);
+			}
 		}
 		// A started message is always completed. Receivers reserve memory for it, so
 		// senders that stop halfway could deadlock.
-		return this.buffer.bytes() < this.bufferLimitBytes || this.queue.hasPartlyMovedMessage();
+		return hasBufferSpace() || this.queue.hasPartlyMovedMessage();
+	}
+
+	/** Only the window blocks events, so that each acknowledgment admits new ones. */
+	private boolean hasBufferSpace() {
+		return (this.kind == Kind.EVENTS) ? this.buffer.offsetOf(Long.MAX_VALUE) < this.windowEndOffset
+				: !isBufferFull();
+	}
+
+	private boolean isBufferFull() {
+		return this.buffer.bytes() >= this.memory.bufferLimit(this.buffer.bytes());
 	}
 
 	/** Removes the segments that no present, failed or future receiver needs. */

@@ -12,7 +12,6 @@ import java.util.Set;
 
 import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicPacket.Route;
-import io.membership.channel.internal.topic.TopicPacket.StreamId;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.NodeRuntime;
 import org.jspecify.annotations.Nullable;
@@ -29,9 +28,6 @@ final class Peers {
 	 */
 	private static final int MIN_RETAINED_ABSENT_PEERS = 256;
 
-	/** Average number of receivers that watch a stream for a crash of its sender. */
-	private static final int WATCHERS_PER_STREAM = 12;
-
 	/** The id of the local run. */
 	final long localId;
 
@@ -42,6 +38,9 @@ final class Peers {
 	final MemoryBudget memory;
 
 	final TopicMetrics metrics;
+
+	/** The receivers of a topic that the local member does not use. */
+	final Receivers everyone = new Receivers(this);
 
 	private final long startedAtNanos;
 
@@ -124,14 +123,8 @@ final class Peers {
 		return oldest;
 	}
 
-	/**
-	 * Returns whether a member is one of the few receivers that watch for a crash of a
-	 * stream's sender (see {@link StreamRelay}). The result depends on the local member
-	 * count, so members can disagree, which only costs a few more packets.
-	 */
-	boolean isWatcher(long member, StreamId stream) {
-		long hash = ((member ^ stream.nonce()) * 0x9e3779b97f4a7c15L) >>> 32;
-		return hash % Math.max(1, this.present.size()) < WATCHERS_PER_STREAM;
+	int presentCount() {
+		return this.present.size();
 	}
 
 	/** Returns a random member to forward a packet, or 0 if there is none. */

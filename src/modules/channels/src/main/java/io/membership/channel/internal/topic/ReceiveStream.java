@@ -46,6 +46,9 @@ final class ReceiveStream {
 
 	final StreamRelay relay;
 
+	/** A run has one stream for each topic, so later ones are presumably forged. */
+	final boolean firstStreamOfTopic;
+
 	private final Peers peers;
 
 	private final Function<String, @Nullable LocalTopic> topicLookup;
@@ -53,8 +56,6 @@ final class ReceiveStream {
 	private final MemoryBudget.Share memory;
 
 	private final Reassembler reassembler;
-
-	private final boolean firstStreamOfTopic;
 
 	/** The segments that have arrived but are not delivered. */
 	private final Map<Long, BufferedSegment> bufferedSegments = new HashMap<>(2);
@@ -173,13 +174,10 @@ final class ReceiveStream {
 		this.relay.onPacket(from, range);
 	}
 
-	/**
-	 * Returns whether this is the sender's first stream on a topic that the local member
-	 * uses. A run has only one stream for each topic, so later ones are presumably forged
-	 * and must not displace the first.
-	 */
-	boolean isFirstStreamOfKnownTopic() {
-		return this.firstStreamOfTopic && this.topicLookup.apply(this.id.topic()) != null;
+	/** Returns the receivers of the topic: all peers, if this member does not use it. */
+	Receivers receivers() {
+		LocalTopic topic = this.topicLookup.apply(this.id.topic());
+		return (topic != null) ? topic.receivers : this.peers.everyone;
 	}
 
 	private long nextSegmentInOrder() {
@@ -242,18 +240,22 @@ final class ReceiveStream {
 
 	/**
 	 * Admits a segment although the budget is exhausted, so that a blocked listener does
-	 * not stop other topics. Thousands of senders may have one, so large segments share a
-	 * limit for each topic. Those that continue a large message are exempt, because the
-	 * others may be waiting for its memory.
+	 * not stop other topics. The topics of a kind share a limit, of which each takes at
+	 * most as much as remains. Exempt are small segments that the listener can take, and
+	 * those that continue a large message, because others may be waiting for its memory.
 	 */
 	private boolean tryOverdraw(HeldSegment segment) {
 		LocalTopic topic = this.firstStreamOfTopic ? this.topicLookup.apply(this.id.topic()) : null;
-		int size = segment.length();
-		if (topic == null || (size > this.peers.network.maxMessageBytes() && size > this.reassembler.reservedBytes()
-				&& topic.overdraftBytes > this.memory.limit())) {
+		if (topic == null) {
 			return false;
 		}
-		topic.overdraftBytes += segment.estimatedBytes();
+		boolean exempt = segment.length() <= this.reassembler.reservedBytes()
+				|| (segment.length() <= this.peers.network.maxMessageBytes()
+						&& (topic.listener == null || topic.listener.isReady()));
+		if (!exempt && topic.overdraftBytes > 2 * this.memory.limit() - topic.memory.overdraftBytes) {
+			return false;
+		}
+		topic.adjustOverdraft(segment.estimatedBytes());
 		this.overdrawnSegments.add(segment);
 		return true;
 	}
@@ -261,7 +263,7 @@ final class ReceiveStream {
 	private void release(HeldSegment segment) {
 		this.memory.adjustUsed(-segment.estimatedBytes());
 		if (this.overdrawnSegments.remove(segment)) {
-			Objects.requireNonNull(this.topicLookup.apply(this.id.topic())).overdraftBytes -= segment.estimatedBytes();
+			Objects.requireNonNull(this.topicLookup.apply(this.id.topic())).adjustOverdraft(-segment.estimatedBytes());
 		}
 	}
 

@@ -23,6 +23,8 @@ final class SegmentBuffer {
 
 	private long bytes;
 
+	private long endOffset;
+
 	SegmentBuffer(MemoryBudget.Share memory) {
 		this.memory = memory;
 	}
@@ -33,7 +35,8 @@ final class SegmentBuffer {
 	 * @param messages the number of messages that begin in it
 	 */
 	void add(Payload payload, long created, int messages) {
-		this.entries.put(this.end.segment(), new Entry(this.end, payload, created));
+		this.entries.put(this.end.segment(), new Entry(this.end, this.endOffset, payload, created));
+		this.endOffset += ENTRY_OVERHEAD_BYTES + payload.array().length;
 		this.end = new Position(this.end.segment() + 1, this.end.messagesBefore() + messages);
 		adjustMemoryUsage(ENTRY_OVERHEAD_BYTES + payload.array().length);
 	}
@@ -63,6 +66,12 @@ final class SegmentBuffer {
 		return (segment < this.end.segment()) ? get(segment).position() : this.end;
 	}
 
+	/** Returns the size of all earlier segments, including the removed ones. */
+	long offsetOf(long segment) {
+		long available = Math.max(segment, this.end.segment() - this.entries.size());
+		return (available < this.end.segment()) ? get(available).offset() : this.endOffset;
+	}
+
 	void removeBefore(long segment) {
 		for (long first = first().segment(); first < Math.min(segment, this.end.segment()); first++) {
 			adjustMemoryUsage(-ENTRY_OVERHEAD_BYTES - get(first).payload().array().length);
@@ -89,7 +98,7 @@ final class SegmentBuffer {
 		this.memory.adjustUsed(change);
 	}
 
-	record Entry(Position position, Payload payload, long createdAtNanos) {
+	record Entry(Position position, long offset, Payload payload, long createdAtNanos) {
 	}
 
 }

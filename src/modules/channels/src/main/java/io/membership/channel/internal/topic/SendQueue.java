@@ -29,7 +29,7 @@ final class SendQueue {
 
 	private final Deque<Entry> entries = new ArrayDeque<>();
 
-	private final long limitBytes;
+	private final TopicMemory memory;
 
 	private final BacklogCounter backlog;
 
@@ -38,20 +38,23 @@ final class SendQueue {
 	/** The number of bytes of the first message that are in earlier segments. */
 	private int firstMessageOffset;
 
-	SendQueue(long limitBytes, BacklogCounter backlog) {
-		this.limitBytes = limitBytes;
+	SendQueue(TopicMemory memory, BacklogCounter backlog) {
+		this.memory = memory;
 		this.backlog = backlog;
 	}
 
-	/** Adds a message unless the queue is full. */
-	boolean offer(byte[] message, @Nullable Runnable sent, long now) {
-		if (!isEmpty() && this.queuedBytes + ENTRY_OVERHEAD_BYTES + message.length > this.limitBytes) {
+	/**
+	 * Adds a message unless the queue is full.
+	 * @param bufferedBytes the size of the topic's send buffer
+	 */
+	boolean offer(byte[] message, @Nullable Runnable sent, long bufferedBytes, long now) {
+		if (!this.memory.canQueue(ENTRY_OVERHEAD_BYTES + message.length, this.queuedBytes, bufferedBytes)) {
 			return false;
 		}
 		Entry entry = new Entry(message, now, new ArrayList<>(1));
 		this.entries.add(entry);
 		this.backlog.add(message.length);
-		this.queuedBytes += ENTRY_OVERHEAD_BYTES + message.length;
+		adjustMemoryUsage(ENTRY_OVERHEAD_BYTES + message.length);
 		if (sent != null) {
 			entry.callbacks().add(sent);
 		}
@@ -113,7 +116,7 @@ final class SendQueue {
 			this.firstMessageOffset = 0;
 			this.entries.remove();
 			this.backlog.remove(entry.message().length);
-			this.queuedBytes -= ENTRY_OVERHEAD_BYTES + entry.message().length;
+			adjustMemoryUsage(-ENTRY_OVERHEAD_BYTES - entry.message().length);
 			callbacks.addAll(entry.callbacks());
 		}
 	}
@@ -136,8 +139,9 @@ final class SendQueue {
 		return this.entries.size();
 	}
 
-	long limitBytes() {
-		return this.limitBytes;
+	private void adjustMemoryUsage(long change) {
+		this.queuedBytes += change;
+		this.memory.share.adjustUsed(change);
 	}
 
 	private record Entry(byte[] message, long queuedAtNanos, List<Runnable> callbacks) {

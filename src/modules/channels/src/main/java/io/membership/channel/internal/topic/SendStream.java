@@ -43,6 +43,8 @@ final class SendStream {
 
 	private final Peers peers;
 
+	private final Receivers receivers;
+
 	private final Runnable refillBuffer;
 
 	private final Map<Peer, SendWindow> windows = new LinkedHashMap<>();
@@ -75,8 +77,9 @@ final class SendStream {
 	 * Creates a stream without receivers.
 	 * @param refillBuffer called before each transmission, to append and remove segments
 	 */
-	SendStream(Peers peers, StreamId id, SegmentBuffer buffer, Runnable refillBuffer) {
+	SendStream(Peers peers, Receivers receivers, StreamId id, SegmentBuffer buffer, Runnable refillBuffer) {
 		this.peers = peers;
+		this.receivers = receivers;
 		this.id = id;
 		this.buffer = buffer;
 		this.refillBuffer = refillBuffer;
@@ -125,7 +128,7 @@ final class SendStream {
 		this.lastAppendAtNanos = this.peers.now();
 		for (boolean watchers : new boolean[] { true, false }) {
 			for (SendWindow window : this.windows.values()) {
-				if (window.peer.status.isPresent() && this.peers.isWatcher(window.peer.id, this.id) == watchers) {
+				if (window.peer.status.isPresent() && this.receivers.isWatcher(window.peer.id, this.id) == watchers) {
 					activateWindow(window);
 				}
 			}
@@ -283,7 +286,7 @@ final class SendStream {
 			sendHeartbeats((peer) -> true);
 		}
 		else if (idle && this.endAnnouncedToWatchers < end && this.peers.now() - due >= 0) {
-			sendHeartbeats((peer) -> this.peers.isWatcher(peer.id, this.id));
+			sendHeartbeats((peer) -> this.receivers.isWatcher(peer.id, this.id));
 		}
 		else if (idle && this.endAnnouncedToWatchers < end) {
 			this.alarm.fireNoLaterThan(due);

@@ -399,7 +399,10 @@ final class SendWindow {
 	}
 
 	private Data packet(@Nullable Segment segment, boolean ackRequested, long via) {
-		Position oldest = this.stream.buffer.first();
+		// Omit what the receiver has acknowledged. If it has evicted the stream, it would
+		// otherwise wait for those segments.
+		Position oldest = this.stream.buffer
+			.positionOf(Math.max(this.stream.buffer.first().segment(), this.firstUnacknowledged));
 		Range range = new Range(this.startMessage,
 				(oldest.segment() > this.startPosition.segment()) ? oldest : this.startPosition,
 				this.stream.firstUnacknowledgedSegment(), this.stream.buffer.end());

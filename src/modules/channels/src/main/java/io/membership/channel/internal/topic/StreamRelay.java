@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A receiver retains segments until the sender reports them as stable. If that report
  * does not come and the sender does not respond, the receiver sends the segments to all
  * members itself. A random delay makes one receiver do so first, which silences the
- * others. To save packets, only the {@linkplain Peers#isWatcher watchers} expect the
+ * others. To save packets, only the {@linkplain Receivers#isWatcher watchers} expect the
  * report; the others become active when the sender is suspected or gone. Confined to the
  * event loop.
  */
@@ -77,14 +77,18 @@ final class StreamRelay {
 		this.lastPacketAtNanos = this.startedAtNanos;
 	}
 
-	/** Retains a delivered segment. If memory is short, it replaces the oldest ones. */
+	/**
+	 * Retains a delivered segment. If memory is short, it replaces the oldest ones. The
+	 * last third is left to streams that retain little, so that a flood spares them.
+	 */
 	void retainSegment(Position position, Payload payload, long created, int messages) {
 		if (!position.equals(this.retainedSegments.end())) {
 			stopRelaying();
 			this.retainedSegments.reset(position);
 		}
 		this.retainedSegments.add(payload, created, messages);
-		while (this.memory.used() > this.memory.limit() && !this.retainedSegments.isEmpty()) {
+		while (!this.retainedSegments.isEmpty() && this.memory.used() > this.memory.limit()
+				* ((this.retainedSegments.bytes() > TopicMemory.RESERVE_BYTES) ? 2 : 3) / 3) {
 			this.retainedSegments.removeBefore(this.retainedSegments.first().segment() + 1);
 		}
 		if (this.outgoingStream != null) {
@@ -130,9 +134,10 @@ final class StreamRelay {
 	void sendStreamEnd(Peer peer, long failed) {
 		boolean overlaps = failed - this.lastPacketAtNanos < ReceiveStream.EXPIRY_NANOS
 				&& peer.knownSinceNanos - this.lastPacketAtNanos < 0;
-		if (overlaps && !this.stream.sender.status.isPresent() && this.outgoingStream == null
+		if (overlaps && this.stream.receivers().contains(peer) && !this.stream.sender.status.isPresent()
+				&& this.outgoingStream == null
 				&& this.peers.now() - this.lastPacketAtNanos >= SETTLE_AFTER_PARTITION_NANOS
-				&& this.peers.isWatcher(this.peers.localId, this.stream.id)) {
+				&& this.stream.receivers().isWatcher(this.peers.localId, this.stream.id)) {
 			Position end = this.retainedSegments.end();
 			// If the peer appeared after the stream began, only the sender knew which
 			// messages were meant for it. Start it at the end, to report no false loss.
@@ -169,7 +174,7 @@ final class StreamRelay {
 		}
 		this.alarm.fireNoLaterThan(this.lastPacketAtNanos + ReceiveStream.EXPIRY_NANOS);
 		boolean active = this.source.status != MemberStatus.ALIVE
-				|| this.peers.isWatcher(this.peers.localId, this.stream.id);
+				|| this.stream.receivers().isWatcher(this.peers.localId, this.stream.id);
 		if (!active || this.outgoingStream != null) {
 			return;
 		}
@@ -187,15 +192,17 @@ final class StreamRelay {
 	}
 
 	private void startRelaying() {
-		SendStream relay = new SendStream(this.peers, this.stream.id, this.retainedSegments, () -> {
-		});
+		SendStream relay = new SendStream(this.peers, this.stream.receivers(), this.stream.id, this.retainedSegments,
+				() -> {
+				});
 		this.outgoingStream = relay;
 		for (Peer peer : this.peers.all()) {
 			// Skip the segments from before this member learned of the peer. The sender
 			// learned of it at about the same time, so they were not meant for it.
 			Position first = this.retainedSegments.firstCreatedSince(peer.knownSinceNanos);
 			boolean meant = first.segment() < this.retainedSegments.end().segment();
-			if (meant && peer.status.isPresent() && !peer.name.equals(this.stream.sender.name)) {
+			if (meant && this.stream.receivers().contains(peer) && peer.status.isPresent()
+					&& !peer.name.equals(this.stream.sender.name)) {
 				relay.addReceiverOrUpdateStatus(peer,
 						(peer.knownSinceNanos - this.startedAtNanos < 0 && first.equals(this.retainedSegments.first()))
 								? this.startMessage : first.messagesBefore(),

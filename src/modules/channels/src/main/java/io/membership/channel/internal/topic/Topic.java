@@ -20,6 +20,9 @@ public interface Topic {
 	 */
 	int MAX_MESSAGE_BYTES = 1024 * 1024 + 4096;
 
+	/** The names of the topics of state channels begin with this. */
+	String STATE_PREFIX = "_channel/";
+
 	/**
 	 * Queues a message for all other members. Messages queued in the same turn of the
 	 * event loop share packets.
@@ -27,7 +30,7 @@ public interface Topic {
 	 * @param sent called later, when the message has entered the send buffer, from which
 	 * it is retransmitted until it is acknowledged; {@code null} for no call
 	 * @return {@code false} if the queue is full. The message is then not sent, which is
-	 * logged and counted
+	 * logged and counted unless it is a change of state
 	 */
 	boolean send(byte[] message, @Nullable Runnable sent);
 
@@ -95,7 +98,9 @@ public interface Topic {
 
 		/**
 		 * Returns whether a member that has channels gets the messages of this member.
-		 * Asked whenever that member changes.
+		 * Asked when the topic is opened, and whenever that member changes while it is
+		 * present. A closed topic keeps the answers. Any member can forward packets
+		 * between two receivers that cannot reach each other.
 		 * @return {@code true} by default
 		 */
 		default boolean isReceiver(String member) {

@@ -2,6 +2,8 @@ package io.membership.channel.internal.topic;
 
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +14,6 @@ import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicPacket.Data;
 import io.membership.channel.internal.topic.TopicPacket.Route;
 import io.membership.channel.internal.topic.TopicPacket.Status;
-import io.membership.channel.internal.topic.TopicPacket.StreamId;
 import io.membership.internal.spi.BacklogCounter;
 import io.membership.internal.spi.Capabilities;
 import io.membership.internal.spi.ExtensionMessage;
@@ -32,12 +33,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Topics {
 
-	/**
-	 * Maximum number of streams of one run. Each topic has one, unless packets are
-	 * forged.
-	 */
-	private static final int MAX_STREAMS_PER_SENDER = 128;
-
 	private final long localRunId;
 
 	private final Peers peers;
@@ -46,8 +41,9 @@ public final class Topics {
 
 	private final Map<String, LocalTopic> topics = new LinkedHashMap<>();
 
-	/** The incoming streams of each run, least recently used first. */
-	private final Map<Long, Map<StreamId, ReceiveStream>> incomingStreamsBySender = new LinkedHashMap<>();
+	private final Map<Topic.Kind, TopicMemory> memoryByKind = new EnumMap<>(Topic.Kind.class);
+
+	private final Map<Long, IncomingStreams> incomingStreamsBySender = new LinkedHashMap<>();
 
 	public Topics(String name, long localRunId, NodeRuntime runtime, TopicNetwork network, MemoryBudget memory,
 			TopicMetrics metrics) {
@@ -69,11 +65,13 @@ public final class Topics {
 			throw new IllegalArgumentException(
 					"Topic '" + name + "' must have at most " + TopicPacket.MAX_TOPIC_NAME_BYTES + " ASCII characters");
 		}
-		LocalTopic topic = this.topics.computeIfAbsent(name, (key) -> new LocalTopic(this.peers, name, kind));
+		TopicMemory memory = this.memoryByKind.computeIfAbsent(kind, (_) -> new TopicMemory(this.peers.memory, kind));
+		LocalTopic topic = this.topics.computeIfAbsent(name, (_) -> new LocalTopic(this.peers, name, kind, memory));
 		if (topic.listener != null) {
 			throw new IllegalStateException("Topic '" + name + "' is already open");
 		}
 		topic.listener = listener;
+		this.peers.all().forEach((peer) -> topic.updatePeer(peer, false));
 		return topic;
 	}
 
@@ -135,6 +133,7 @@ public final class Topics {
 
 	private void changePeerStatus(Peer peer, MemberStatus status) {
 		if (peer.status == status) {
+			this.topics.values().forEach((topic) -> topic.updatePeer(peer, false));
 			return;
 		}
 		if (peer.status == MemberStatus.FAILED && status.isPresent()) {
@@ -143,7 +142,7 @@ public final class Topics {
 					() -> forEachRelay((relay) -> relay.sendStreamEnd(peer, failed)));
 		}
 		this.peers.setStatus(peer, status);
-		this.topics.values().forEach((topic) -> topic.updateReceiver(peer));
+		this.topics.values().forEach((topic) -> topic.updatePeer(peer, true));
 		if (status != MemberStatus.ALIVE) {
 			// Defer onContactLost, because it can call listeners, which must not run in
 			// the middle of a change to the member table.
@@ -153,12 +152,12 @@ public final class Topics {
 
 	private void onContactLost(Peer peer) {
 		forEachRelay((relay) -> relay.onPeerStatusChanged(peer));
-		streamsOf(peer.id).values().forEach(ReceiveStream::deliverAndAcknowledge);
+		streamsOf(peer.id).forEach(ReceiveStream::deliverAndAcknowledge);
 		Peer evicted = this.peers.evictLongestAbsent();
 		if (evicted != null) {
 			evicted.status = MemberStatus.LEFT;
-			this.topics.values().forEach((topic) -> topic.updateReceiver(evicted));
-			streamsOf(evicted.id).values().forEach(ReceiveStream::close);
+			this.topics.values().forEach((topic) -> topic.updatePeer(evicted, true));
+			streamsOf(evicted.id).forEach(ReceiveStream::close);
 			this.incomingStreamsBySender.remove(evicted.id);
 		}
 	}
@@ -188,34 +187,18 @@ public final class Topics {
 
 	private void receive(Peer from, Data data) throws WireException {
 		Peer sender = this.peers.get(data.stream().sender());
-		if (sender == null) {
-			return;
+		if (sender != null) {
+			this.incomingStreamsBySender
+				.computeIfAbsent(sender.id, (_) -> new IncomingStreams(this.peers, this.topics::get))
+				.getOrCreate(sender, data)
+				.receive(from, data);
 		}
-		Map<StreamId, ReceiveStream> streams = this.incomingStreamsBySender.computeIfAbsent(sender.id,
-				(id) -> new LinkedHashMap<>(2, 0.75f, true));
-		ReceiveStream stream = streams.get(data.stream());
-		if (stream == null) {
-			if (streams.size() >= MAX_STREAMS_PER_SENDER) {
-				ReceiveStream oldest = streams.values()
-					.stream()
-					.filter((each) -> !each.isFirstStreamOfKnownTopic())
-					.findFirst()
-					.orElse(streams.values().iterator().next());
-				streams.remove(oldest.id);
-				oldest.close();
-			}
-			boolean firstOfTopic = streams.keySet()
-				.stream()
-				.noneMatch((id) -> id.topic().equals(data.stream().topic()));
-			stream = new ReceiveStream(this.peers, this.topics::get, sender, data, firstOfTopic);
-			streams.put(data.stream(), stream);
-		}
-		stream.receive(from, data);
 	}
 
 	private void receive(Peer from, Status status) {
 		LocalTopic topic = this.topics.get(status.stream().topic());
-		ReceiveStream relayed = streamsOf(status.stream().sender()).get(status.stream());
+		IncomingStreams incoming = this.incomingStreamsBySender.get(status.stream().sender());
+		ReceiveStream relayed = (incoming != null) ? incoming.get(status.stream()) : null;
 		SendStream stream = (topic != null) ? topic.findStream(status.stream()) : null;
 		stream = (relayed != null) ? relayed.relay.outgoingStream() : stream;
 		if (stream != null) {
@@ -223,13 +206,14 @@ public final class Topics {
 		}
 	}
 
-	private Map<StreamId, ReceiveStream> streamsOf(long sender) {
-		return this.incomingStreamsBySender.getOrDefault(sender, Map.of());
+	private Collection<ReceiveStream> streamsOf(long sender) {
+		IncomingStreams incoming = this.incomingStreamsBySender.get(sender);
+		return (incoming != null) ? incoming.all() : List.of();
 	}
 
 	private void forEachRelay(Consumer<StreamRelay> action) {
 		this.incomingStreamsBySender.values()
-			.forEach((streams) -> streams.values().forEach((stream) -> action.accept(stream.relay)));
+			.forEach((streams) -> streams.all().forEach((stream) -> action.accept(stream.relay)));
 	}
 
 	/**

@@ -105,7 +105,8 @@ class TopicTests {
 		get(0).send(150, 20_000);
 		this.cluster.advance(Duration.ofSeconds(5));
 		assertThat(get(0).completed).isBetween(25, 100);
-		assertThat(InternalMemberlist.of(get(0).member.memberlist()).memory().used()).isLessThan(1 << 20);
+		InternalMemberlist sender = InternalMemberlist.of(get(0).member.memberlist());
+		assertThat(sender.memory().used() - sender.metrics().broadcastQueueBytes()).isLessThan(1 << 20);
 		awaitFlush(Duration.ofSeconds(30));
 		assertEverythingArrived();
 	}
@@ -131,10 +132,12 @@ class TopicTests {
 		get(2).pace = Duration.ofSeconds(10);
 		get(0).send(3000, 1000);
 		this.cluster.awaitAsserted(() -> assertThat(get(1).from(0).size()).isEqualTo(3000), Duration.ofSeconds(7));
+		get(0).send(1500, 1000);
+		this.cluster.awaitAsserted(() -> assertThat(get(1).from(0).size()).isEqualTo(4500), Duration.ofSeconds(1));
 		get(2).pace = Duration.ZERO;
 		awaitFlush(Duration.ofSeconds(5));
 		assertThat(get(2).lost).isPositive()
-			.isEqualTo(3000 - get(2).from(0).size())
+			.isEqualTo(4500 - get(2).from(0).size())
 			.isEqualTo(get(2).count(Counter.LOST));
 		assertThat(get(2).from(0)).isSorted().doesNotHaveDuplicates();
 	}
