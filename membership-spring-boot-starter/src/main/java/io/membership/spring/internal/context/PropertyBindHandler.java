@@ -12,9 +12,11 @@ import org.springframework.boot.context.properties.bind.BindContext;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.convert.DurationStyle;
 
 /**
  * Cleans the values of this library's property records and switches. It strips the
@@ -47,7 +49,7 @@ public final class PropertyBindHandler extends AbstractBindHandler {
 			return super.onSuccess(name, target, context, list.stream().filter((item) -> !"".equals(item)).toList());
 		}
 		String text = findText(name, context);
-		rejectBareNumber(name, target, text.strip());
+		rejectBareNumber(name, target, context, text.strip());
 		Object clean = text.equals(text.strip()) ? result : convert(name, target, text.strip());
 		return (clean != null) ? super.onSuccess(name, target, context, clean) : null;
 	}
@@ -61,7 +63,7 @@ public final class PropertyBindHandler extends AbstractBindHandler {
 		if (text.equals(text.strip()) && !text.matches("[01]")) {
 			return super.onFailure(name, target, context, error);
 		}
-		rejectBareNumber(name, target, text.strip());
+		rejectBareNumber(name, target, context, text.strip());
 		return convert(name, target, text.strip());
 	}
 
@@ -80,12 +82,33 @@ public final class PropertyBindHandler extends AbstractBindHandler {
 			.orElse(null);
 	}
 
-	/** Spring Boot reads {@code 10} as milliseconds, where most people mean seconds. */
-	private static void rejectBareNumber(ConfigurationPropertyName name, Bindable<?> target, String text) {
-		if (target.getType().toClass() == Duration.class && text.matches("\\+?0*[1-9][0-9]?")) {
+	/**
+	 * Spring Boot reads a bare number as milliseconds. Most people mean seconds if it is
+	 * small, or if the default is a minute or more.
+	 */
+	private static void rejectBareNumber(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
+			String text) {
+		if (target.getType().toClass() == Duration.class && text.matches("\\+?0*[1-9][0-9]*")
+				&& (text.matches("\\+?0*..?") || hasLongDefault(name, target, context))) {
 			throw new ConfigException(name.subName(1).toString(), "'" + text + "' has no unit.",
 					"Write " + text + "s for seconds, or " + text + "ms for milliseconds.");
 		}
+	}
+
+	private static boolean hasLongDefault(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
+		DefaultValue fixed = target.getAnnotation(DefaultValue.class);
+		if (fixed != null) {
+			return DurationStyle.detectAndParse(fixed.value()[0]).toMinutes() > 0;
+		}
+		String profile = context.getBinder()
+			.bind("membership.profile", Bindable.of(String.class), BindHandler.DEFAULT)
+			.orElseGet(() -> "lan")
+			.strip();
+		return switch (name.subName(1).toString()) {
+			case "seeds.retry.interval" -> !profile.equalsIgnoreCase("local");
+			case "gossip.to-the-dead-time", "push-pull.interval" -> profile.equalsIgnoreCase("wan");
+			default -> false;
+		};
 	}
 
 }

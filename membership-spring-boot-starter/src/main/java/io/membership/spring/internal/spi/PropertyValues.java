@@ -46,11 +46,18 @@ public final class PropertyValues {
 	 * Decides which members share a feature's names, such as cache names or job keys. By
 	 * default, those are the instances of one application, because different applications
 	 * in a cluster can use the same name for unrelated things.
-	 * @param configured the feature's scope property; {@code null} if it is not set
+	 * @param setting name of the feature's scope property, without {@code membership.}
+	 * @param configured its value; {@code null} if it is not set
 	 * @param unnamed the scope of an application that has neither
 	 * @return the configured scope, even if it is empty, or else the application's name
+	 * @throws ConfigException if the value is in quotes, which only YAML would remove
 	 */
-	public static String resolveScope(@Nullable String configured, Environment environment, String unnamed) {
+	public static String resolveScope(String setting, @Nullable String configured, Environment environment,
+			String unnamed) {
+		if (configured != null && configured.strip().matches("([\"']).*\\1")) {
+			throw new ConfigException(setting, "The value " + SafeText.of(configured.strip()) + " includes the quotes.",
+					"Remove them. For an empty scope, write membership." + setting + "= with nothing after it.");
+		}
 		return ((configured != null) ? configured : environment.getProperty("spring.application.name", unnamed))
 			.strip();
 	}

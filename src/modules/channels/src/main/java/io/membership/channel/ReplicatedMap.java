@@ -17,6 +17,11 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Thread-safe. No method waits for the network. All readers on a member get the same
  * value object, and must not modify it.
+ * <p>
+ * Until the startup has fetched the cluster's entries, as in a {@code @PostConstruct}
+ * method, a write is kept, but a read throws an {@link IllegalStateException}. A write
+ * after the member's final stop, as in a {@code @PreDestroy} method, is lost and logs a
+ * warning.
  *
  * @param <V> the type of the values
  * @since 0.1.0
@@ -37,7 +42,8 @@ public interface ReplicatedMap<V> {
 	 * @param key the key
 	 * @param value the value, of which the map stores a copy
 	 * @throws IllegalArgumentException if the value cannot be encoded and decoded again,
-	 * or if the key and the encoded value together exceed 64 KiB
+	 * if it or a part of it would be decoded as another class, such as its superclass, or
+	 * if the key and the encoded value together exceed 64 KiB
 	 * @throws IllegalStateException if the map is full
 	 */
 	void put(String key, V value);
@@ -59,7 +65,9 @@ public interface ReplicatedMap<V> {
 
 	/**
 	 * Returns a live, read-only view of the local copy. Its iterators are weakly
-	 * consistent, and have no defined order.
+	 * consistent, and have no defined order. The view can be obtained at any time, but
+	 * reading it before the fetch throws, except for {@code toString}, {@code hashCode},
+	 * and a Micrometer gauge.
 	 * @return the view
 	 */
 	Map<String, V> asMap();

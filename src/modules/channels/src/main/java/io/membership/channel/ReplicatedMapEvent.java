@@ -15,6 +15,10 @@ import org.springframework.core.ResolvableTypeProvider;
  * The events of a map are published one at a time and in order, on a thread that may
  * block and may use the map. If the listeners fall behind, the waiting changes of a key
  * are merged into their net effect.
+ * <p>
+ * Events begin when the context is refreshed. The application becomes ready when the
+ * listeners have processed the entries that were fetched or loaded at startup, or after a
+ * minute, so a listener must not wait for readiness.
  *
  * @param <V> the type of the values
  * @since 0.1.0

@@ -3,6 +3,8 @@ package io.membership.repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -14,7 +16,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -36,6 +42,7 @@ import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.boot.convert.DurationUnit;
 import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.PropertySourceLoader;
@@ -90,8 +97,7 @@ class PropertySpellingTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			Boolean  |       | true    | true;TRUE;Yes;on;1
 			Boolean  |       | false   | false;False;NO;off;0
-			Duration |       | 7s      | 7s;7S;pt7s;7000
-			Duration |       | 100ms   | 100
+			Duration |       | 7s      | 7s;7S;pt7s;7000ms
 			Duration |       | 0s      | 0
 			Map      | .zone | Eu 1    | Eu 1
 			List,Set |       | One,two | One,two;One , two;One,,two,
@@ -133,6 +139,57 @@ class PropertySpellingTests {
 				.havingRootCause()
 				.withMessageContaining(cause);
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "lan", "wan", "local" })
+	void aBareNumberMeansMillisecondsUnlessTheDefaultIsAMinuteOrMore(String profile) throws IOException {
+		// DocumentationTests compares this table with the defaults of each profile.
+		Matcher row = Pattern.compile("(?m)^\\| `(membership[^`]+)` \\| duration \\| ([^|]*)\\|")
+			.matcher(Files
+				.readString(Path.of(System.getProperty("basedir", "."), "../../docs/reference/properties.md")));
+		List<String> all = names("Duration").collect(Collectors.toCollection(ArrayList::new));
+		for (int i = 0; row.find(); i++) {
+			String name = row.group(1);
+			String[] defaults = row.group(2).replaceAll("[` ]", "").split("/");
+			String value = defaults[List.of("lan", "wan", "local").indexOf(profile) % defaults.length];
+			Format format = Format.values()[i % Format.values().length];
+			Function<String, Object> bind = (text) -> bind(
+					format.load(Map.of(name, text, "membership.profile", profile)), List.of(name));
+			if (!value.isEmpty() && DurationStyle.detectAndParse(value).toMinutes() > 0) {
+				assertThatException().as(name)
+					.isThrownBy(() -> bind.apply("3600"))
+					.havingRootCause()
+					.withMessageContainingAll(name.replace("membership.", ""), "'3600' has no unit", "3600s");
+			}
+			else {
+				assertThat(bind.apply("100")).as(name).isEqualTo(bind.apply("100ms"));
+			}
+			all.remove(name);
+		}
+		assertThat(all).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource(quoteCharacter = '`', textBlock = """
+			maps.scope, ""
+			jobs.scope, ''
+			jobs.scope, "shop"
+			remote-events.cache-scope, 'shop'
+			""")
+	void aQuotedScopeFailsTheStartup(String name, String value) {
+		application(Format.PROPERTIES, "true", "").withPropertyValues("membership." + name + "=" + value)
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining("Invalid " + name + ": The value " + value + " includes the quotes")
+				.hasStackTraceContaining("Remove them"));
+	}
+
+	@Test
+	void aScopeMayBeEmptyOrContainAQuote() {
+		application(Format.YAML, "true", "")
+			.withPropertyValues("membership.maps.scope=", "membership.jobs.scope=ann's",
+					"spring.application.name=\"shop\"")
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test
@@ -188,8 +245,10 @@ class PropertySpellingTests {
 
 	/** Binds the records of these properties as the application context does. */
 	private static List<Object> bind(Format format, List<String> names, String value) {
-		PropertySource<?> source = format
-			.load(names.stream().collect(Collectors.toMap((name) -> name, (name) -> value)));
+		return bind(format.load(names.stream().collect(Collectors.toMap((name) -> name, (name) -> value))), names);
+	}
+
+	private static List<Object> bind(PropertySource<?> source, List<String> names) {
 		return propertyClasses.stream()
 			.filter((type) -> names.stream().anyMatch((name) -> name.startsWith(prefix(type))))
 			.map((type) -> bind(source, type))

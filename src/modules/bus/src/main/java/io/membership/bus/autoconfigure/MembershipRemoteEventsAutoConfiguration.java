@@ -88,7 +88,8 @@ public final class MembershipRemoteEventsAutoConfiguration {
 	@Bean
 	DefaultClusterCaches membershipListedCaches(RemoteEventsProperties properties, Environment environment,
 			EvictionSender sender) {
-		String scope = PropertyValues.resolveScope(properties.cacheScope(), environment, "application");
+		String scope = PropertyValues.resolveScope("remote-events.cache-scope", properties.cacheScope(), environment,
+				"application");
 		return new DefaultClusterCaches(scope, properties.caches(), sender::send, AfterCommit::updateCacheAtTheEnd);
 	}
 

@@ -2,6 +2,7 @@ package io.membership.channel.autoconfigure;
 
 import io.membership.channel.internal.map.DefaultReplicatedMaps;
 import io.membership.channel.internal.properties.MapsProperties;
+import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.spring.internal.spi.ContextSubscriber;
 import io.membership.spring.internal.spi.LocalNode;
 import io.membership.spring.internal.spi.PayloadConverter;
@@ -17,13 +18,18 @@ final class MapEventPublisher extends ContextSubscriber {
 
 	private final DefaultReplicatedMaps maps;
 
-	MapEventPublisher(ApplicationContext context, LocalNode node, PayloadConverter payloads) {
+	MapEventPublisher(ApplicationContext context, ClusterRuntime runtime, PayloadConverter payloads) {
 		super(context);
+		LocalNode node = runtime.node();
 		MapsProperties properties = MapsProperties.of(context.getEnvironment());
 		this.maps = new DefaultReplicatedMaps(node.membership(), payloads,
-				PropertyValues.resolveScope(properties.scope(), context.getEnvironment(), ""),
+				PropertyValues.resolveScope("maps.scope", properties.scope(), context.getEnvironment(), ""),
 				properties.tombstoneTimeout(), (event) -> publish(node, event));
 		addSubscription(this.maps.pauseEvents());
+		// Not left to the StateWait, which may be built after the application's beans.
+		if (StateWait.isEnabled(runtime)) {
+			this.maps.deferLoaders(runtime.waitsForJoin());
+		}
 	}
 
 	DefaultReplicatedMaps maps() {

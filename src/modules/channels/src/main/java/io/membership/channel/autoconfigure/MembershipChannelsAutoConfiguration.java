@@ -6,8 +6,6 @@ import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.actuate.ChannelsEndpointContributor;
 import io.membership.channel.internal.metrics.StateMeters;
 import io.membership.channel.internal.metrics.TopicMeters;
-import io.membership.gossip.MemberlistConfig;
-import io.membership.internal.spi.InternalMemberlist;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.spring.internal.spi.LifecyclePhases;
@@ -41,7 +39,7 @@ public final class MembershipChannelsAutoConfiguration {
 	@ConditionalOnMissingBean
 	MapEventPublisher membershipMapEventPublisher(ApplicationContext context, ClusterRuntime runtime,
 			PayloadConverter payloads) {
-		return new MapEventPublisher(context, runtime.node(), payloads);
+		return new MapEventPublisher(context, runtime, payloads);
 	}
 
 	@Bean
@@ -66,14 +64,12 @@ public final class MembershipChannelsAutoConfiguration {
 		// With memberlist's protocol, a member normally leaves as soon as the shutdown
 		// begins. Postpone that, or the changes of the remaining work would be lost.
 		runtime.postponeLeaveIf(channels::hasChannelOffEventLoop);
-		return new StateWait(runtime, channels, publisher.maps(),
-				runtime.waitsForJoin() || isAlone(runtime.node().memberlist()));
+		return new StateWait(runtime, channels, publisher.maps());
 	}
 
-	/** Such a member, as in a test, has no join to wait for, but only its loaders. */
-	private static boolean isAlone(InternalMemberlist member) {
-		MemberlistConfig config = member.config();
-		return config.seeds().addresses().isEmpty() && config.seeds().provider() == null && member.isOnOneMachine();
+	@Bean
+	static MapListenerFactory membershipMapListenerFactory() {
+		return new MapListenerFactory();
 	}
 
 	@Bean
@@ -83,12 +79,12 @@ public final class MembershipChannelsAutoConfiguration {
 
 	@Bean
 	StateWaitLifecycle membershipChannelStateAfterModules(StateWait wait) {
-		return new StateWaitLifecycle(wait, LifecyclePhases.AFTER_MODULES);
+		return new StateWaitLifecycle(wait::awaitState, LifecyclePhases.AFTER_MODULES);
 	}
 
 	@Bean
 	StateWaitLifecycle membershipChannelStateBeforeWebServer(StateWait wait) {
-		return new StateWaitLifecycle(wait, LifecyclePhases.BEFORE_WEB_SERVER);
+		return new StateWaitLifecycle(wait::beforeWebServer, LifecyclePhases.BEFORE_WEB_SERVER);
 	}
 
 	@Configuration(proxyBeanMethods = false)

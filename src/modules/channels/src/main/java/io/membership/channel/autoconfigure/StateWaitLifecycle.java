@@ -7,18 +7,18 @@ import io.membership.spring.internal.spi.MembershipLifecycle;
 /** Runs the {@link StateWait} in one phase of each start of the context. */
 final class StateWaitLifecycle extends MembershipLifecycle {
 
-	private final StateWait wait;
+	private final Runnable wait;
 
 	private volatile boolean running;
 
-	StateWaitLifecycle(StateWait wait, int phase) {
+	StateWaitLifecycle(Runnable wait, int phase) {
 		super(phase);
 		this.wait = wait;
 	}
 
 	@Override
 	public void start() {
-		this.wait.await();
+		this.wait.run();
 		this.running = true;
 	}
 

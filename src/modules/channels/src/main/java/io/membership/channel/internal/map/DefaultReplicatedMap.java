@@ -40,10 +40,12 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 
 	private final MapClock clock;
 
+	private final MapGuard guard;
+
 	private final IntSupplier writer;
 
 	DefaultReplicatedMap(String name, ValueCodec codec, MapState state, StateChannel channel, MapOutbox outbox,
-			MapClock clock, IntSupplier writer) {
+			MapClock clock, MapGuard guard, IntSupplier writer) {
 		this.name = name;
 		this.codec = codec;
 		this.state = state;
@@ -51,8 +53,10 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 		this.channel = channel;
 		this.outbox = outbox;
 		this.clock = clock;
+		this.guard = guard;
 		this.writer = writer;
-		this.view = Collections.unmodifiableMap(new MapView<>(this.table, state.values()));
+		this.view = Collections
+			.unmodifiableMap(new MapView<>(this.table, state.values(), () -> guard.beforeRead(name, channel)));
 		// A time to live starts on arrival. Without the writer's tombstone, a write
 		// delayed by a pause or a partition would appear after its end, and stay.
 		this.table.onTombstone((tombstone) -> {
@@ -70,7 +74,7 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 
 	@Override
 	public void put(String key, V value) {
-		this.outbox.add(this.table.put(createEntry(key, value, MapEntry.NEVER, false)));
+		send(this.table.put(createEntry(key, value, MapEntry.NEVER, false)));
 	}
 
 	@Override
@@ -79,7 +83,7 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 				() -> "The time to live in map '" + this.name + "' must be positive, but is " + timeToLive);
 		long deadline = (timeToLive.compareTo(MAX_TIME_TO_LIVE) < 0)
 				? this.clock.millis() + Math.max(1, timeToLive.toMillis()) : MapEntry.NEVER;
-		this.outbox.add(this.table.put(createEntry(key, value, deadline, false)));
+		send(this.table.put(createEntry(key, value, deadline, false)));
 	}
 
 	@Override
@@ -88,8 +92,13 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 		byte[] keyBytes = MapEntry.utf8(key);
 		// No member can hold a key that put refuses.
 		if (keyBytes.length <= MapEntry.MAX_BYTES && isWellFormed(key, keyBytes)) {
-			this.outbox.add(this.table.remove(key, this.writer.getAsInt()));
+			send(this.table.remove(key, this.writer.getAsInt()));
 		}
+	}
+
+	private void send(MapEntry write) {
+		this.outbox.add(write);
+		this.guard.afterWrite(this.name);
 	}
 
 	@Override
@@ -126,11 +135,14 @@ final class DefaultReplicatedMap<V> implements ReplicatedMap<V> {
 		long size = (long) keyBytes.length + encoded.length;
 		Assert.isTrue(size <= MapEntry.MAX_BYTES, () -> "A key and a value of " + size + " bytes are over the limit of "
 				+ MapEntry.MAX_BYTES + " bytes for an entry of map '" + this.name + "'. Split the value");
+		Object copy = this.codec.decode(encoded);
+		String change = RoundTrip.findChange(value, copy, this.codec.type());
+		Assert.isNull(change, () -> change + " from map '" + this.name + "'. Declare the exact class of the values and "
+				+ "their fields, or annotate their base type with @JsonTypeInfo and @JsonSubTypes");
 		// Loaders that disagree choose the same winner, and those that agree send
 		// nothing.
 		int tieBreak = loaded ? ByteBuffer.wrap(StableHash.sha256(encoded)).getInt() : this.writer.getAsInt();
-		return this.state.values()
-			.attach(new MapEntry(key, 0, tieBreak, deadline, (int) size, encoded, null), this.codec.decode(encoded));
+		return this.state.values().attach(new MapEntry(key, 0, tieBreak, deadline, (int) size, encoded, null), copy);
 	}
 
 	private void requireKey(String key) {

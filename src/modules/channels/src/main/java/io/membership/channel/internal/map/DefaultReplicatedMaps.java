@@ -1,5 +1,6 @@
 package io.membership.channel.internal.map;
 
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -7,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -30,8 +30,6 @@ import io.membership.internal.spi.SafeText;
 import io.membership.internal.spi.StableHash;
 import io.membership.spring.internal.spi.PayloadConverter;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.core.ParameterizedTypeReference;
@@ -39,16 +37,16 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.Assert;
 
 /**
- * Builds the maps of a member, and runs their loaders and their expiry. Needs no
+ * Builds the maps of a member, and passes its starts and ticks on to them. Needs no
  * application context. Thread-safe.
  */
 public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastructureBean {
 
-	private record OpenMap<V>(String name, ReplicatedMap<V> map, MapState state, StateChannel channel, MapOutbox outbox,
-			MapEvents<?> events, Runnable loader, AtomicReference<@Nullable CompletableFuture<Void>> loading) {
+	private record OpenMap<V>(String name, Type type, DefaultReplicatedMap<V> map, MapState state, StateChannel channel,
+			MapOutbox outbox, MapEvents<?> events, MapLoader loader) {
 	}
 
-	private static final Logger logger = LoggerFactory.getLogger(DefaultReplicatedMaps.class);
+	private static final int MAX_MAPS = 256;
 
 	private static final Pattern NAME_PATTERN = Pattern.compile("[A-Za-z0-9._-]{1,40}");
 
@@ -71,6 +69,8 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 
 	private final InternalChannels channels;
 
+	private final MapGuard guard;
+
 	private final PayloadConverter payloads;
 
 	private final String scopeHash;
@@ -83,6 +83,8 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 
 	private volatile @Nullable Runnable fetchWait;
 
+	private volatile boolean loadersDeferred;
+
 	private boolean eventsPaused;
 
 	private boolean eventsClosed;
@@ -94,6 +96,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 			Duration tombstoneTimeout, Consumer<ReplicatedMapEvent<?>> listener) {
 		this.member = InternalMemberlist.of(membership.memberlist());
 		this.channels = InternalChannels.of(Channels.of(membership));
+		this.guard = new MapGuard(this.member, this.channels);
 		this.payloads = payloads;
 		this.scopeHash = HexFormat.of().formatHex(StableHash.sha256(MapEntry.utf8(scope)), 0, SCOPE_HASH_BYTES);
 		this.listener = listener;
@@ -102,6 +105,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		this.retentionMillis = ((tombstoneTimeout.compareTo(longest) < 0) ? tombstoneTimeout : longest).toMillis();
 		setLimitAndWriter(MemoryBudget.of(this.member.config().limits().memory(), Runtime.getRuntime().maxMemory()));
 		this.member.whenStarting(this::onStart);
+		this.member.whenFailed((_) -> this.guard.onEnd());
 		if (this.member.isRunning()) {
 			onStart();
 		}
@@ -113,6 +117,15 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	}
 
 	/**
+	 * Leaves the first loading to a call of {@link #load()}, which follows the fetch.
+	 * @param refuseEarlyReads whether reading a map throws until then
+	 */
+	public void deferLoaders(boolean refuseEarlyReads) {
+		this.loadersDeferred = true;
+		this.guard.setFetchRequired(refuseEarlyReads);
+	}
+
+	/**
 	 * Makes each later {@code create} block until the map has its entries.
 	 * @param fetchWait blocks until the open channels have been fetched
 	 */
@@ -121,49 +134,93 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	}
 
 	@Override
+	public <V> ReplicatedMap<V> create(String name, Class<V> type) {
+		return create(name, ParameterizedTypeReference.<V>forType(type));
+	}
+
+	@Override
+	public <V> ReplicatedMap<V> create(String name, ParameterizedTypeReference<V> type) {
+		return getOrCreate(name, type, null);
+	}
+
+	@Override
 	public <V> ReplicatedMap<V> create(String name, ParameterizedTypeReference<V> type,
 			Supplier<? extends Map<String, V>> loader) {
-		Runnable wait = this.fetchWait;
-		OpenMap<V> open = open(name, type, loader, wait != null);
-		if (wait != null) {
-			fetchAndLoad(open, wait);
+		Assert.notNull(loader, () -> "The loader of map '" + SafeText.of(name) + "' must not be null");
+		return getOrCreate(name, type, loader);
+	}
+
+	private <V> ReplicatedMap<V> getOrCreate(String name, ParameterizedTypeReference<V> type,
+			@Nullable Supplier<? extends Map<String, V>> loader) {
+		while (true) {
+			OpenMap<V> open = open(name, type);
+			// Another caller may be waiting for the same map, and discard it on failure.
+			synchronized (open.loader()) {
+				if (this.maps.contains(open)) {
+					fetchAndLoad(open, loader);
+					register(open);
+					return open.map();
+				}
+			}
 		}
-		synchronized (this) {
-			this.names.add(name);
-			this.observers.forEach((observer) -> observer.accept(name));
-		}
-		return open.map();
 	}
 
 	/**
 	 * Runs the loader on the caller's thread, because a lazy bean holds a lock that the
 	 * loader needs to get other lazy beans. A failure frees the name for another attempt.
 	 */
-	private void fetchAndLoad(OpenMap<?> open, Runnable wait) {
+	private <V> void fetchAndLoad(OpenMap<V> open, @Nullable Supplier<? extends Map<String, V>> loader) {
+		Runnable wait = this.fetchWait;
 		try {
-			wait.run();
-			if (needsLoading(open)) {
-				open.loader().run();
+			if (wait != null && !isCreated(open)) {
+				wait.run();
 			}
-			open.loading().set(null);
+			if (loader != null) {
+				open.loader()
+					.offer(() -> open.map().load(Objects.requireNonNull(loader.get(), "The loader has returned null")),
+							wait != null);
+			}
 		}
 		catch (RuntimeException | Error ex) {
-			open.channel().close();
-			open.events().close();
-			open.state().table().discard();
-			this.memory.remove(open.state().table());
-			this.maps.remove(open);
+			if (!isCreated(open)) {
+				open.channel().close();
+				open.events().close();
+				open.state().table().discard();
+				this.memory.remove(open.state().table());
+				this.maps.remove(open);
+			}
 			throw ex;
 		}
 	}
 
-	private synchronized <V> OpenMap<V> open(String name, ParameterizedTypeReference<V> type,
-			Supplier<? extends Map<String, V>> loader, boolean callerLoads) {
+	private boolean isCreated(OpenMap<?> map) {
+		return this.names.contains(map.name());
+	}
+
+	private synchronized void register(OpenMap<?> map) {
+		if (!isCreated(map)) {
+			this.names.add(map.name());
+			this.observers.forEach((observer) -> observer.accept(map.name()));
+			if (this.fetchWait != null) {
+				map.events().mark();
+			}
+		}
+	}
+
+	@SuppressWarnings("unchecked") // The types are equal.
+	private synchronized <V> OpenMap<V> open(String name, ParameterizedTypeReference<V> type) {
 		Assert.isTrue(name != null && NAME_PATTERN.matcher(name).matches(),
 				() -> "The map name '" + SafeText.of(name) + "' must be 1 to 40 letters, digits, '.', '-' and '_'");
-		Assert.notNull(loader, () -> "The loader of map '" + name + "' must not be null");
-		Assert.state(this.maps.stream().noneMatch((map) -> map.name().equals(name)),
-				() -> "Map '" + name + "' already exists on this member. Create it once, and share it as a bean");
+		for (OpenMap<?> map : this.maps) {
+			if (map.name().equals(name)) {
+				Assert.state(map.type().equals(type.getType()),
+						() -> "Map '" + name + "' already exists on this member with values of "
+								+ map.type().getTypeName() + ". Use another name for " + type.getType().getTypeName());
+				return (OpenMap<V>) map;
+			}
+		}
+		Assert.state(this.maps.size() < MAX_MAPS, () -> "Map '" + name + "' cannot be created, because this member has "
+				+ "reached the limit of " + MAX_MAPS + " maps. Combine maps, for example with a prefix in each key");
 		ValueCodec codec = new ValueCodec(this.payloads, type.getType());
 		MapValues values = new MapValues(name, codec, this.clock);
 		MapEvents<V> events = new MapEvents<>(name, ResolvableType.forType(type), values, this.member, this.clock,
@@ -175,16 +232,18 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		this.memory.add(table);
 		MapOutbox outbox = new MapOutbox(channel, state, this.clock);
 		DefaultReplicatedMap<V> map = new DefaultReplicatedMap<>(name, codec, state, channel, outbox, this.clock,
-				() -> this.writer);
-		OpenMap<V> open = new OpenMap<>(name, map, state, channel, outbox, events,
-				() -> map.load(Objects.requireNonNull(loader.get(), "The loader has returned null")),
-				new AtomicReference<>(callerLoads ? CompletableFuture.completedFuture(null) : null));
+				this.guard, () -> this.writer);
+		OpenMap<V> open = new OpenMap<>(name, type.getType(), map, state, channel, outbox, events,
+				new MapLoader(name, () -> !state.isLoaded() && this.channels.isCaughtUp(channel)));
 		this.maps.add(open);
 		activate();
 		return open;
 	}
 
-	/** Holds back all events until the subscription is resumed. Call it first. */
+	/**
+	 * Holds back all events until the subscription is resumed. Call it first, and close
+	 * the subscription when the application shuts down.
+	 */
 	public synchronized Subscription pauseEvents() {
 		this.eventsPaused = true;
 		return new Subscription() {
@@ -196,6 +255,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 
 			@Override
 			public void close() {
+				DefaultReplicatedMaps.this.guard.onEnd();
 				updateEvents(true);
 			}
 
@@ -209,11 +269,34 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	}
 
 	/**
-	 * Loads each map that has been fetched and that no member had.
+	 * Loads each map that has been fetched and that no member had, in the order of their
+	 * creation, so that a loader can read the maps before it.
 	 * @return fails with an {@link IllegalStateException} if a loader does
 	 */
 	public CompletableFuture<?> load() {
-		return CompletableFuture.allOf(this.maps.stream().map(this::load).toArray(CompletableFuture[]::new));
+		this.guard.setFetchRequired(false);
+		CompletableFuture<Void> loaded = CompletableFuture.completedFuture(null);
+		for (OpenMap<?> map : this.maps) {
+			loaded = loaded.thenCompose((_) -> map.loader().start(this::executeBlocking));
+		}
+		return loaded.whenComplete((_, _) -> this.loadersDeferred = false);
+	}
+
+	private void executeBlocking(Runnable task) {
+		Objects.requireNonNull(this.clock.runtime()).blockingExecutor().execute(task);
+	}
+
+	/**
+	 * Waits until the listeners have the entries that each map had at the first call in
+	 * this run of the member, or at the end of a blocking {@code create}.
+	 * @return is complete while the events are held back
+	 */
+	public synchronized CompletableFuture<?> whenEntriesDelivered() {
+		CompletableFuture<?> delivered = CompletableFuture.allOf(this.maps.stream()
+			.filter(this::isCreated)
+			.map((map) -> map.events().mark())
+			.toArray(CompletableFuture[]::new));
+		return this.eventsPaused ? CompletableFuture.completedFuture(null) : delivered;
 	}
 
 	/** Passes on the name of each map, and of each that is created later. */
@@ -237,19 +320,20 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 
 	private MapStatus status(OpenMap<?> map) {
 		MapState state = map.state();
-		return new MapStatus(map.name(), map.channel().name(),
-				state.isLoaded() && this.channels.isComplete(map.channel()), state.table().size(), state.usedBytes(),
-				state.table().valueBytes(), this.memory.limit(), state.values().undecodableCount(),
-				state.refusedCount());
+		boolean loaded = state.isLoaded() || (!map.loader().isPresent() && isCreated(map));
+		return new MapStatus(map.name(), map.channel().name(), loaded && this.channels.isComplete(map.channel()),
+				state.table().size(), state.usedBytes(), state.table().valueBytes(), this.memory.limit(),
+				state.values().undecodableCount(), state.refusedCount());
 	}
 
 	private synchronized void onStart() {
 		this.clock.start(this.member.runtime());
 		setLimitAndWriter(this.member.memory());
+		this.guard.onStart();
 		for (OpenMap<?> map : this.maps) {
 			map.outbox().reset();
-			// Try a failed loader again.
-			map.loading().updateAndGet((loading) -> (loading != null && loading.isDone()) ? null : loading);
+			map.loader().reset();
+			map.events().forgetMark();
 		}
 		activate();
 	}
@@ -278,40 +362,14 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 
 	private void tick(NodeRuntime runtime) {
 		for (OpenMap<?> map : this.maps) {
-			load(map);
+			if (!this.loadersDeferred) {
+				map.loader().start(runtime.blockingExecutor());
+			}
 			if (map.state().table().isExpiryDue()) {
 				runtime.blockingExecutor().execute(map.state().table()::expire);
 			}
 		}
 		runtime.schedule(TICK_NANOS, () -> tick(runtime));
-	}
-
-	private boolean needsLoading(OpenMap<?> map) {
-		return !map.state().isLoaded() && this.channels.isCaughtUp(map.channel());
-	}
-
-	private CompletableFuture<Void> load(OpenMap<?> map) {
-		// A loader that has begun is awaited, even if another member's has finished.
-		if (map.loading().get() == null && !needsLoading(map)) {
-			return CompletableFuture.completedFuture(null);
-		}
-		CompletableFuture<Void> result = new CompletableFuture<>();
-		CompletableFuture<Void> earlier = map.loading().compareAndExchange(null, result);
-		if (earlier != null) {
-			return earlier;
-		}
-		Objects.requireNonNull(this.clock.runtime()).blockingExecutor().execute(() -> {
-			try {
-				map.loader().run();
-				result.complete(null);
-			}
-			catch (Throwable ex) {
-				logger.error("The loader of map {} has failed", map.name(), SafeText.printable(ex));
-				result.completeExceptionally(
-						new IllegalStateException("The loader of map '" + map.name() + "' has failed", ex));
-			}
-		});
-		return result;
 	}
 
 }

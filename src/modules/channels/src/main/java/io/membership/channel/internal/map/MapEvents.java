@@ -1,6 +1,7 @@
 package io.membership.channel.internal.map;
 
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.membership.channel.ReplicatedMapEvent;
@@ -19,7 +20,14 @@ import org.springframework.core.ResolvableType;
  */
 final class MapEvents<V> {
 
-	private record Change(@Nullable MapEntry old, MapEntry entry, boolean expired, boolean local) {
+	private sealed interface Item {
+
+	}
+
+	private record Change(@Nullable MapEntry old, MapEntry entry, boolean expired, boolean local) implements Item {
+	}
+
+	private record Mark(CompletableFuture<Void> reached) implements Item {
 	}
 
 	private static final Mailbox.Limits LIMITS = new Mailbox.Limits(4096, 4 * 1024 * 1024);
@@ -30,14 +38,16 @@ final class MapEvents<V> {
 
 	private final MapValues values;
 
-	private final Mailbox<Change> mailbox;
+	private final Mailbox<Item> mailbox;
+
+	private volatile @Nullable Mark mark;
 
 	MapEvents(String name, ResolvableType valueType, MapValues values, InternalMemberlist member, MapClock clock,
 			Consumer<? super ReplicatedMapEvent<V>> listener) {
 		this.name = name;
 		this.valueType = valueType;
 		this.values = values;
-		this.mailbox = new Mailbox<>("of map " + name, (change) -> listener.accept(toEvent(change)),
+		this.mailbox = new Mailbox<>("of map " + name, (item) -> deliver(item, listener),
 				(task) -> Objects.requireNonNull(clock.runtime()).blockingExecutor().execute(task), LIMITS,
 				new NetEffect(), new MailboxMetrics(), member.runningListeners(), clock::nanoTime);
 		this.mailbox.pause();
@@ -50,6 +60,36 @@ final class MapEvents<V> {
 
 	void close() {
 		this.mailbox.close();
+		if (this.mark instanceof Mark(var reached)) {
+			reached.complete(null);
+		}
+	}
+
+	/**
+	 * Waits until the changes before the first call have been published. Later ones do
+	 * not delay that, because a merged change takes the place of the oldest.
+	 */
+	CompletableFuture<Void> mark() {
+		Mark current = this.mark;
+		if (current == null) {
+			current = new Mark(new CompletableFuture<>());
+			this.mark = current;
+			if (!this.mailbox.put(current)) {
+				current.reached().complete(null);
+			}
+		}
+		return current.reached();
+	}
+
+	void forgetMark() {
+		this.mark = null;
+	}
+
+	private void deliver(Item item, Consumer<? super ReplicatedMapEvent<V>> listener) {
+		switch (item) {
+			case Change change -> listener.accept(toEvent(change));
+			case Mark(var reached) -> reached.complete(null);
+		}
 	}
 
 	/** Listeners see nothing of a value that cannot be decoded. */
@@ -72,22 +112,23 @@ final class MapEvents<V> {
 				change.local());
 	}
 
-	private static final class NetEffect implements Mailbox.OverflowPolicy<Change> {
+	private static final class NetEffect implements Mailbox.OverflowPolicy<Item> {
 
 		@Override
-		public Object key(Change change) {
-			return change.entry().key();
+		public Object key(Item item) {
+			return (item instanceof Change change) ? change.entry().key() : item;
 		}
 
 		@Override
-		public long sizeInBytes(Change change) {
-			return change.entry().weight();
+		public long sizeInBytes(Item item) {
+			return (item instanceof Change change) ? change.entry().weight() : 0;
 		}
 
 		@Override
-		public @Nullable Change merge(Change first, Change last) {
-			return (first.old() != null || !last.entry().isTombstone())
-					? new Change(first.old(), last.entry(), last.expired(), last.local()) : null;
+		public @Nullable Item merge(Item oldest, Item newest) {
+			return (oldest instanceof Change first && newest instanceof Change last
+					&& (first.old() != null || !last.entry().isTombstone()))
+							? new Change(first.old(), last.entry(), last.expired(), last.local()) : null;
 		}
 
 	}

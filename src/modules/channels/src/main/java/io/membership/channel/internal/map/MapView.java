@@ -29,7 +29,10 @@ final class MapView<V> extends AbstractMap<String, V> {
 
 	private final MapValues values;
 
-	MapView(MapTable table, MapValues values) {
+	private final Runnable beforeRead;
+
+	MapView(MapTable table, MapValues values, Runnable beforeRead) {
+		this.beforeRead = beforeRead;
 		this.table = table;
 		this.values = values;
 	}
@@ -89,10 +92,12 @@ final class MapView<V> extends AbstractMap<String, V> {
 	}
 
 	private @Nullable MapEntry find(@Nullable Object key) {
+		this.beforeRead.run();
 		return (key != null) ? this.table.get(key) : null;
 	}
 
 	private Stream<MapEntry> entries() {
+		this.beforeRead.run();
 		return this.table.entries().stream().filter(this.table::hasValue);
 	}
 
@@ -165,6 +170,7 @@ final class MapView<V> extends AbstractMap<String, V> {
 
 		@Override
 		public int size() {
+			MapView.this.beforeRead.run();
 			return MapView.this.table.size();
 		}
 

@@ -275,7 +275,7 @@ class ReplicatedMapTests {
 
 	@Test
 	void aTombstoneTimeoutWithoutAUnitOrOfZeroIsRejected() {
-		Map.of("24", "has no unit", "0s", "less than 1s").forEach((value, cause) -> {
+		Map.of("24", "has no unit", "3600", "has no unit", "0s", "less than 1s").forEach((value, cause) -> {
 			MockEnvironment environment = new MockEnvironment().withProperty("membership.maps.tombstone-timeout",
 					value);
 			assertThatThrownBy(() -> MapsProperties.of(environment)).hasStackTraceContaining("maps.tombstone-timeout")
@@ -381,10 +381,51 @@ class ReplicatedMapTests {
 	}
 
 	@Test
+	void creatingAMapAgainReturnsItAndAddsAMissingLoader() {
+		Node a = new Node("a", null);
+		assertThat(a.maps.create("map", String.class, () -> Map.of("k", "first"))).isSameAs(a.map);
+		this.world.advance(SECOND);
+		a.maps.create("map", String.class, () -> Map.of("other", "second"));
+		this.world.advance(SECOND);
+		assertThat(a.map.asMap()).isEqualTo(Map.of("k", "first"));
+		assertThat(a.events).hasSize(1);
+	}
+
+	@Test
+	void aLoaderThatFindsNothingDoesNotRunAgainElsewhere() {
+		Node a = new Node("a", null);
+		Node b = new Node("b", a);
+		a.maps.create("loaded", String.class, Map::of);
+		this.world.advance(MINUTE);
+		ReplicatedMap<String> second = b.maps.create("loaded", String.class, () -> Map.of("k", "v"));
+		this.world.advance(MINUTE);
+		assertThat(second.asMap()).isEmpty();
+	}
+
+	@Test
+	@Tag("ci")
+	void aMemberHas256MapsAndNoMore() {
+		Node a = new Node("a", null);
+		List<String> names = IntStream.range(1, 256).mapToObj((i) -> "map-" + i).toList();
+		names.forEach((name) -> a.maps.create(name, String.class).put("fetched", name));
+		Node b = new Node("b", a);
+		names.forEach((name) -> b.maps.create(name, String.class));
+		this.world.advance(Duration.ofSeconds(10));
+		names.forEach((name) -> a.maps.create(name, String.class).put("sent", name));
+		a.map.put("sent", "map");
+		this.world.advance(SECOND);
+		assertThat(b.map.get("sent")).isEqualTo("map");
+		assertThat(names).allSatisfy((name) -> assertThat(b.maps.create(name, String.class).asMap())
+			.isEqualTo(Map.of("fetched", name, "sent", name)));
+		assertThatIllegalStateException().isThrownBy(() -> a.maps.create("extra", String.class))
+			.withMessageContainingAll("'extra'", "256");
+	}
+
+	@Test
 	void badInputGetsAClearError() {
 		Node a = new Node("a", null);
-		assertThatIllegalStateException().isThrownBy(() -> a.maps.create("map", String.class))
-			.withMessageContaining("already exists");
+		assertThatIllegalStateException().isThrownBy(() -> a.maps.create("map", Integer.class))
+			.withMessageContainingAll("already exists", "java.lang.String", "java.lang.Integer");
 		Map<String, Runnable> calls = Map.of("'a b'", () -> a.maps.create("a b", String.class),
 				"ParameterizedTypeReference", () -> a.maps.create("raw", List.class), "A key of map 'map' must not be",
 				() -> a.map.put(null, "v"), "A value of map", () -> a.map.put("k", null), "must be positive",

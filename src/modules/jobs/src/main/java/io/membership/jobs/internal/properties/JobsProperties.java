@@ -20,7 +20,7 @@ public record JobsProperties(@Nullable String scope) {
 	/** Returns the effective scope. Binds directly, so a post-processor can call it. */
 	public static String scopeOf(Environment environment) {
 		String configured = Binder.get(environment).bindOrCreate("membership.jobs", JobsProperties.class).scope();
-		return PropertyValues.resolveScope(configured, environment, "");
+		return PropertyValues.resolveScope("jobs.scope", configured, environment, "");
 	}
 
 }
