@@ -1,9 +1,9 @@
-package com.example.flags;
+package com.example.tokens;
 
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 /** The application of the guide to replicated maps. */
 @SpringBootApplication
-class FlagsApplication {
+class TokensApplication {
 
 }
