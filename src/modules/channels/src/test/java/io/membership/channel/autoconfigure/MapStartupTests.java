@@ -247,8 +247,9 @@ class MapStartupTests {
 		maps.create("legacy", Legacy.class).put("k", new Legacy(1));
 		maps.create("text", String.class).put("k", "v");
 		eventually(() -> assertThat(context.getBean(Listeners.class).seen).containsExactlyInAnyOrder(
-				"wildcard: wildcard", "raw: raw", "legacy: legacy", "text: text", "any: wildcard", "any: raw",
-				"any: legacy", "any: text", "untyped: wildcard", "untyped: raw", "untyped: legacy", "untyped: text"));
+				"wildcard: wildcard", "any map: wildcard", "raw map: wildcard", "raw: raw", "legacy: legacy",
+				"text: text", "any: wildcard", "any: raw", "any: legacy", "any: text", "untyped: wildcard",
+				"untyped: raw", "untyped: legacy", "untyped: text"));
 	}
 
 	/** Called from a bean, because the start of an application resets the logging. */
@@ -364,6 +365,16 @@ class MapStartupTests {
 		@EventListener
 		void onNumbers(ReplicatedMapEvent<Map<String, Long>> event) {
 			this.seen.add("numbers: " + event.mapName());
+		}
+
+		@EventListener
+		void onAnyMap(ReplicatedMapEvent<? extends Map<?, ?>> event) {
+			this.seen.add("any map: " + event.mapName());
+		}
+
+		@EventListener
+		void onRawMap(ReplicatedMapEvent<Map> event) {
+			this.seen.add("raw map: " + event.mapName());
 		}
 
 		@EventListener

@@ -1,8 +1,10 @@
 package io.membership.channel.internal.map;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -16,6 +18,7 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -33,10 +36,7 @@ final class RoundTrip {
 		@Override
 		protected List<Field> computeValue(Class<?> type) {
 			List<Field> fields = new ArrayList<>();
-			ReflectionUtils.doWithFields(type, fields::add,
-					(field) -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
-							&& !field.getType().isPrimitive() && field.getType() != String.class
-							&& !isJdk(field.getDeclaringClass()) && field.trySetAccessible());
+			ReflectionUtils.doWithFields(type, fields::add, RoundTrip::isCompared);
 			return fields;
 		}
 
@@ -76,7 +76,7 @@ final class RoundTrip {
 				other.isEmpty() || (areKept(map.keySet(), other.keySet(), declared) && map.entrySet()
 					.stream()
 					.allMatch((entry) -> isKept(entry.getValue(), other.get(entry.getKey()), declared)));
-			default -> value.getClass() != copy.getClass() || areFieldsKept(value, copy);
+			default -> value.getClass() != copy.getClass() || areFieldsKept(value, copy, declared);
 		};
 	}
 
@@ -92,14 +92,14 @@ final class RoundTrip {
 		return values.stream().allMatch((value) -> copies.stream().anyMatch((copy) -> isKept(value, copy, declared)));
 	}
 
-	private boolean areFieldsKept(Object value, Object copy) {
+	private boolean areFieldsKept(Object value, Object copy, Type declared) {
 		List<Field> fields = FIELDS.get(value.getClass());
 		if (fields.isEmpty() || !this.visited.add(value)) {
 			return true;
 		}
 		for (Field field : fields) {
 			if (!isKept(ReflectionUtils.getField(field, value), ReflectionUtils.getField(field, copy),
-					field.getGenericType())) {
+					(field.getGenericType() instanceof TypeVariable) ? declared : field.getGenericType())) {
 				this.visited.remove(value);
 				return false;
 			}
@@ -115,8 +115,8 @@ final class RoundTrip {
 		boolean plain = isJdk(copy.getClass());
 		return switch (copy) {
 			case Map<?, ?> _ when plain -> !(value instanceof Map);
-			case List<?> _ when plain -> !(value instanceof List || (value instanceof Iterable
-					&& declared.getTypeName().matches(".*java\\.\\w+\\.(Collection|Iterable)\\b.*")));
+			case ArrayList<?> _ when plain -> !(value instanceof List
+					|| (value instanceof Iterable && declared.getTypeName().matches(".*(Collection|Iterable)\\b.*")));
 			case Collection<?> _ when plain -> !(value instanceof Collection);
 			case String _ -> !(value instanceof CharSequence);
 			case Number _, Boolean _ -> true;
@@ -129,8 +129,16 @@ final class RoundTrip {
 	/** Matches a generated proxy, and an anonymous class with only an initializer. */
 	private static boolean addsNothing(Class<?> subclass) {
 		return subclass.getSimpleName().contains("$") || (subclass.isAnonymousClass()
-				&& Arrays.stream(subclass.getDeclaredMethods()).allMatch((method) -> method.isSynthetic())
+				&& Arrays.stream(subclass.getDeclaredMethods()).allMatch(Method::isSynthetic)
 				&& Arrays.stream(subclass.getDeclaredFields()).allMatch(Field::isSynthetic));
+	}
+
+	/** Skips what need not arrive. Jackson's annotations may not be on the class path. */
+	private static boolean isCompared(Field field) {
+		return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0 && !field.getType().isPrimitive()
+				&& field.getType() != String.class && !field.getName().contains("$")
+				&& !MergedAnnotations.from(field).isPresent("com.fasterxml.jackson.annotation.JsonIgnore")
+				&& !isJdk(field.getDeclaringClass()) && field.trySetAccessible();
 	}
 
 	private static boolean isJdk(Class<?> type) {

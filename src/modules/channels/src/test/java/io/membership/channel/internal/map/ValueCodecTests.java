@@ -6,14 +6,17 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedCollection;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -73,7 +76,8 @@ class ValueCodecTests {
 				arguments(Object.class, new int[] { 1 }), arguments(Object.class, new byte[] { '1' }),
 				arguments(Object.class, Map.of(1, "a")), arguments(Object.class, List.of(1L, 1L << 40)),
 				arguments(generic(Map.class, String.class, Object.class), Map.of("id", new UUID(1, 2))),
-				arguments(Setting.class, new Setting(Instant.EPOCH)), arguments(String.class, "\ud800"));
+				arguments(Setting.class, new Setting(Instant.EPOCH)),
+				arguments(generic(Box.class, Object.class), new Box<>(Set.of("a"))), arguments(String.class, "\ud800"));
 	}
 
 	@ParameterizedTest
@@ -100,6 +104,10 @@ class ValueCodecTests {
 				arguments(Level.class, Level.HIGH), arguments(Named.class, (Named) () -> "a"),
 				arguments(texts, List.of("a")), arguments(texts, new LinkedList<>(List.of("a"))),
 				arguments(generic(Collection.class, String.class), Set.of("a")),
+				arguments(generic(Deque.class, String.class), new ArrayDeque<>(List.of("a"))),
+				arguments(generic(SequencedCollection.class, String.class), new TreeSet<>(Set.of("a"))),
+				arguments(new ParameterizedTypeReference<Box<Collection<String>>>() {
+				}.getType(), new Box<>(Set.of("a"))),
 				arguments(generic(Set.class, String.class), new TreeSet<>(Set.of("b", "a"))),
 				arguments(generic(Map.class, Integer.class, Long.class), new TreeMap<>(Map.of(1, 2L))),
 				arguments(generic(Optional.class, String.class), Optional.of("a")),
@@ -195,6 +203,9 @@ class ValueCodecTests {
 	record Policy(Rule rule) {
 	}
 
+	record Box<T>(T content) {
+	}
+
 	record Setting(Object value) {
 	}
 
@@ -256,7 +267,7 @@ class ValueCodecTests {
 		public Map<String, Object> cache = new HashMap<>();
 
 		@JsonIgnore
-		public Object attachment;
+		public Rule attachment = new Rule();
 
 		transient Rule rule = new Rule();
 
