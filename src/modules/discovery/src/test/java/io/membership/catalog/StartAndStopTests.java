@@ -77,8 +77,8 @@ class StartAndStopTests {
 		Node silent = this.cluster.start("silent");
 		silent.member.pause(Duration.ofMinutes(5));
 		assertCatchUp(start("one", silent.member.joinAddress(), this.cluster.node(0).member.joinAddress()), true, 1);
-		// The grace period, and the ping that shows that the seed is not running
-		assertCatchUp(start("two", silent.member.joinAddress()), false, 13);
+		// It may be a proxy, so after a minute nobody is there
+		assertCatchUp(start("two", silent.member.joinAddress()), false, 61);
 	}
 
 	@Test

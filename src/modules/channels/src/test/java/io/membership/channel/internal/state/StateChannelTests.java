@@ -455,23 +455,30 @@ class StateChannelTests {
 		this.nodes.forEach((node) -> assertThat(node.words).as(node.cluster.name()).contains(word));
 	}
 
-	@Test
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
 	@Tag("ci")
-	void theResponsesToAReplayedRequestAreLimitedWhileTheyWaitToBeSent() {
+	void theResponsesToAReplayedRequestAreLimitedWhileTheyWaitToBeSent(boolean onLink) {
 		this.settings = (config) -> config
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20)));
 		form(2);
 		Node target = this.nodes.get(0);
+		target.withDigest = onLink;
+		target.digestPadding = " ".repeat(onLink ? 100_000 : 0);
 		MemberlistMetrics metrics = InternalMemberlist.of(target.cluster.memberlist()).metrics();
-		byte[] recorded = ChannelMessage.encode(new ChannelMessage.Request(target.channel.name(), "n1", 7, false));
+		byte[] recorded = ChannelMessage
+			.encode(onLink ? new ChannelMessage.Request(target.channel.name(), "n1", 7, false)
+					: new ChannelMessage.Summary(target.channel.name(), "n1", 7, new byte[0]));
 		for (int round = 0; round < 2; round++) {
 			long before = metrics.drops(TransportDrop.BYTE_BUDGET);
 			this.nodes.get(1).member.faults().pause();
 			for (int i = 0; i < 120; i++) {
 				forge(target.member, recorded);
 			}
-			// A fifth of the budget holds about 100 streams.
-			assertThat(metrics.drops(TransportDrop.BYTE_BUDGET) - before).isBetween(15L, 25L);
+			// A fifth of the budget holds about 100 streams, or eight large responses.
+			// Those first fill the link, which fails once, and then the streams.
+			long accepted = 120 - (metrics.drops(TransportDrop.BYTE_BUDGET) - before);
+			assertThat(accepted).isBetween(onLink ? 16L : 95L, onLink ? 32L : 105L);
 			this.nodes.get(1).member.faults().resume();
 			run(30);
 		}
@@ -566,6 +573,8 @@ class StateChannelTests {
 
 		private boolean withDigest;
 
+		private String digestPadding = "";
+
 		private boolean throwing;
 
 		private boolean calledOnLoop;
@@ -607,7 +616,7 @@ class StateChannelTests {
 
 		@Override
 		public byte[] digest() {
-			return bytes(this.withDigest ? String.valueOf(this.words.hashCode()) : "");
+			return bytes(this.withDigest ? this.words.hashCode() + this.digestPadding : "");
 		}
 
 		private void called() {
