@@ -229,6 +229,24 @@ class SeedEvidenceTests {
 		assertThat(state(member)).isEqualTo(ArrivalState.FOUND);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "billing, FETCHING", "orders, FOUND" })
+	void aPausedSeedIsAwaitedUnlessAnotherInstanceAdmitsTheMember(String thirdApplication, ArrivalState expected) {
+		SimulatedMember billing = established("billing", RIGHT);
+		SimulatedMember old = start("orders", RIGHT, billing.address());
+		start(thirdApplication, RIGHT, billing.address());
+		advance(5);
+		old.pause(Duration.ofSeconds(30));
+		SimulatedMember member = start("orders", RIGHT, billing.address(), old.address());
+		advance(3);
+		assertThat(state(member)).isEqualTo(expected);
+		advance(26);
+		assertThat(state(member)).isEqualTo(expected);
+		advance(4);
+		assertThat(state(member)).isEqualTo(ArrivalState.FOUND);
+		assertThat(member.alive()).contains(old.name());
+	}
+
 	@Test
 	void aConnectionThatStaysSilentForAMinuteIsNobody() {
 		SimulatedMember proxy = established("orders", RIGHT);

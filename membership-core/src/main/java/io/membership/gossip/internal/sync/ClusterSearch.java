@@ -94,11 +94,12 @@ public final class ClusterSearch {
 
 	/**
 	 * Asks another peer if those that have admitted this member run another application:
-	 * for a state, or for an instance of its own application that outweighs a refusal.
+	 * for a state, or for an instance of its own application that outweighs a refusal or
+	 * a silent seed.
 	 */
 	void askNextPeer() {
 		Set<Fact> facts = this.evidence.facts();
-		boolean lacksOwnApplication = facts.contains(Fact.OWN_APPLICATION_REFUSES)
+		boolean lacksOwnApplication = (facts.contains(Fact.OWN_APPLICATION_REFUSES) || facts.contains(Fact.SILENT_SEED))
 				&& !facts.contains(Fact.ADMITTED_BY_OWN_APPLICATION);
 		boolean lacksState = facts.contains(Fact.MERGES_STATE) && !facts.contains(Fact.STATE_MERGED);
 		if (facts.contains(Fact.ADMITTED) && !facts.contains(Fact.MERGING) && (lacksOwnApplication || lacksState)) {

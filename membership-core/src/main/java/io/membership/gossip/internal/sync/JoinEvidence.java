@@ -78,7 +78,8 @@ public final class JoinEvidence {
 	 */
 	void onAttempt(InetSocketAddress address, String name) {
 		if (!this.closed) {
-			this.observations.computeIfAbsent(address, Observation::new).name = name;
+			Observation seen = this.observations.computeIfAbsent(address, (_) -> new Observation(address, name));
+			seen.name = name.isEmpty() ? name : seen.name;
 		}
 	}
 
@@ -184,6 +185,7 @@ public final class JoinEvidence {
 		for (Observation seen : awaited(present)) {
 			add(facts, Fact.MEMBER_WITHOUT_STATE, seen.isRunning(present));
 			add(facts, Fact.SILENT_CONNECTION, seen.kind == Kind.SILENT);
+			add(facts, Fact.SILENT_SEED, seen.kind == Kind.SILENT && seen.name.isEmpty());
 			add(facts, Fact.UNCHECKED_ADDRESS, !seen.pinged);
 		}
 		return facts;
@@ -216,9 +218,7 @@ public final class JoinEvidence {
 			}
 		}
 		if (oldest != null && !wasTried(oldest.address())) {
-			Observation untried = new Observation(oldest.address());
-			untried.name = oldest.name;
-			awaited.add(untried);
+			awaited.add(new Observation(oldest.address(), oldest.name));
 		}
 		return awaited;
 	}
@@ -356,7 +356,8 @@ public final class JoinEvidence {
 
 		private final InetSocketAddress address;
 
-		private String name = "";
+		/** The name that the node must have; empty once the address has been a seed. */
+		private String name;
 
 		private Kind kind = Kind.UNREACHED;
 
@@ -366,7 +367,8 @@ public final class JoinEvidence {
 
 		private int missedPings = MAX_MISSED_PINGS;
 
-		Observation(InetSocketAddress address) {
+		Observation(InetSocketAddress address, String name) {
+			this.name = name;
 			this.address = address;
 		}
 

@@ -83,6 +83,9 @@ enum Verdict {
 		/** An address holds a connection open, as a paused member or a proxy does. */
 		SILENT_CONNECTION,
 
+		/** One of those addresses is a seed, or was. */
+		SILENT_SEED,
+
 		/** An address has neither answered nor been pinged yet. */
 		UNCHECKED_ADDRESS,
 
@@ -136,13 +139,20 @@ enum Verdict {
 	/**
 	 * Returns whether an admitted member still waits. A delegate gets the state of every
 	 * running seed, as in memberlist's join, because each may have changes that it has
-	 * not passed on. After the grace, one state is enough. A member that only another
-	 * application has admitted waits for the first attempt, which may bring a refusal.
+	 * not passed on. After the grace, one state is enough.
+	 * <p>
+	 * A member that only another application has admitted waits for the first attempt,
+	 * which may bring a refusal, and for a paused seed, which may be the only instance
+	 * that has the state of this application.
 	 */
 	private static boolean awaitsOtherMembers(Set<Fact> facts, Phase phase) {
+		if (!facts.contains(Fact.ADMITTED_BY_OWN_APPLICATION)
+				&& (phase == Phase.FIRST_ATTEMPT || (phase != Phase.TIMEOUT && facts.contains(Fact.SILENT_SEED)))) {
+			return true;
+		}
 		boolean mergesState = facts.contains(Fact.MERGES_STATE);
 		return switch (phase) {
-			case FIRST_ATTEMPT -> mergesState || !facts.contains(Fact.ADMITTED_BY_OWN_APPLICATION);
+			case FIRST_ATTEMPT -> mergesState;
 			case GRACE -> mergesState && facts.contains(Fact.STATE_OUTSTANDING);
 			case LAST_ATTEMPT, TIMEOUT ->
 				mergesState && !facts.contains(Fact.STATE_MERGED) && facts.contains(Fact.MEMBER_WITHOUT_STATE);
