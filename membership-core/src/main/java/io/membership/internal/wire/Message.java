@@ -251,7 +251,8 @@ public interface Message {
 	 * the sender has not found its cluster yet. Go members never send it
 	 * @param application the hash of the name of the sender's application; 0 if unknown
 	 */
-	record PushPull(boolean join, List<NodeState> nodes, byte[] userState, boolean searching, int application) implements Message {
+	record PushPull(boolean join, List<NodeState> nodes, byte[] userState, boolean searching,
+			int application) implements Message {
 
 		/** Creates the state of an established member of an unknown application. */
 		public PushPull(boolean join, List<NodeState> nodes, byte[] userState) {

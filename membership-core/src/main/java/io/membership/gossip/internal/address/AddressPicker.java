@@ -64,7 +64,7 @@ record AddressPicker(HostNetwork network) {
 	 * whole run. An interrupt ends the wait.
 	 */
 	void awaitNetwork(InetAddress bound, Collection<InetSocketAddress> seeds, Duration timeout) {
-		if (this.network == HostNetwork.NONE || timeout.isZero() || hasNetwork(bound, seeds)) {
+		if (this.network.equals(HostNetwork.NONE) || timeout.isZero() || hasNetwork(bound, seeds)) {
 			return;
 		}
 		logger.info("This machine has no network yet. Waiting up to {} seconds for an address to advertise",

@@ -28,11 +28,13 @@ import io.membership.internal.spi.RunningListeners;
  * fire
  * @param addressStatus whether the advertised address works
  * @param runId the id of this run, see {@link io.membership.gossip.Membership#runId()}
- * @param applicationHash supplies {@link #application()}, which can be set after the start
+ * @param applicationHash supplies {@link #application()}, which can be set after the
+ * start
  */
 public record NodeContext(MemberlistConfig config, NodeRuntime runtime, RunningListeners runningListeners,
 		MemberlistMetrics metrics, Refusals refusals, MemoryBudget memory, BacklogCounter eventBacklog,
-		BacklogCounter topicBacklog, PauseDetector pauseDetector, AddressStatus addressStatus, long runId, IntSupplier applicationHash) {
+		BacklogCounter topicBacklog, PauseDetector pauseDetector, AddressStatus addressStatus, long runId,
+		IntSupplier applicationHash) {
 
 	public static NodeContext create(MemberlistConfig config, NodeRuntime runtime, RunningListeners runningListeners,
 			MemberlistMetrics metrics, MemoryBudget memory, IntSupplier applicationHash) {
@@ -60,7 +62,9 @@ public record NodeContext(MemberlistConfig config, NodeRuntime runtime, RunningL
 		return this.applicationHash.getAsInt();
 	}
 
-	/** Returns whether a peer's hash is this application's. An unknown one counts as such. */
+	/**
+	 * Returns whether a peer's hash is this application's. An unknown one counts as such.
+	 */
 	public boolean isOwnApplication(int hash) {
 		return hash == 0 || hash == application();
 	}

@@ -30,7 +30,8 @@ public final class LocalState {
 
 	private final ArrivalListener arrival;
 
-	public LocalState(NodeContext context, MemberTable table, NameClaims nameClaims, DelegateDispatcher delegates, ArrivalListener arrival) {
+	public LocalState(NodeContext context, MemberTable table, NameClaims nameClaims, DelegateDispatcher delegates,
+			ArrivalListener arrival) {
 		this.context = context;
 		this.table = table;
 		this.nameClaims = nameClaims;
@@ -55,8 +56,8 @@ public final class LocalState {
 				refusal.run();
 			}
 			else {
-				consumer.accept(
-						new Message.PushPull(join, collectNodeStates(), state.bytes(), searching || !state.current(), this.context.application()));
+				consumer.accept(new Message.PushPull(join, collectNodeStates(), state.bytes(),
+						searching || !state.current(), this.context.application()));
 			}
 		});
 	}
