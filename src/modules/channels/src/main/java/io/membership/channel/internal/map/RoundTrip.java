@@ -59,7 +59,7 @@ final class RoundTrip {
 	/** The declared type is that of the map, or of the enclosing field. */
 	@SuppressWarnings("ReferenceEquality")
 	private boolean isKept(@Nullable Object value, @Nullable Object copy, Type declared) {
-		if (value == null || copy == null || value == copy) {
+		if (value == null || copy == null || value == copy || (value instanceof String && copy instanceof String)) {
 			return true;
 		}
 		if (hasLostItsClass(value, copy, declared)) {
@@ -89,7 +89,11 @@ final class RoundTrip {
 			Iterator<?> copy = copies.iterator();
 			return values.stream().allMatch((value) -> isKept(value, copy.next(), declared));
 		}
-		return values.stream().allMatch((value) -> copies.stream().anyMatch((copy) -> isKept(value, copy, declared)));
+		// The order may differ, so any element can be the copy. Usually, the first fits.
+		Object first = copies.iterator().next();
+		return values.stream()
+			.allMatch((value) -> isKept(value, first, declared)
+					|| copies.stream().anyMatch((copy) -> isKept(value, copy, declared)));
 	}
 
 	private boolean areFieldsKept(Object value, Object copy, Type declared) {
