@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * arrived counts as later, whatever the clocks say. Each change is published as a
  * {@link ReplicatedMapEvent}.
  * <p>
- * Thread-safe. No method waits for the network. All readers on a member get the same
- * value object, and must not modify it.
+ * Thread-safe. No method waits for the network. Readers on a member share the value
+ * objects, and must not modify them.
  * <p>
  * Until the startup has fetched the cluster's entries, as in a {@code @PostConstruct}
  * method, a write is kept, but a read throws an {@link IllegalStateException}. A write
@@ -32,8 +32,9 @@ public interface ReplicatedMap<V> {
 	/**
 	 * Returns the value of a key in the local copy.
 	 * @param key the key
-	 * @return the value; {@code null} if there is none, it has expired, or this member
-	 * cannot decode it
+	 * @return the value; {@code null} if there is none, or it has expired
+	 * @throws IllegalStateException if this member cannot decode the value. A {@code put}
+	 * or {@code remove} of the key repairs that
 	 */
 	@Nullable V get(String key);
 
@@ -44,7 +45,8 @@ public interface ReplicatedMap<V> {
 	 * @throws IllegalArgumentException if the value cannot be encoded and decoded again,
 	 * if it or a part of it would be decoded as another class, such as its superclass, or
 	 * if the key and the encoded value together exceed 64 KiB
-	 * @throws IllegalStateException if the map is full
+	 * @throws IllegalStateException if the values of all maps would exceed their limit.
+	 * Removed and expired keys do not count
 	 */
 	void put(String key, V value);
 
@@ -59,7 +61,6 @@ public interface ReplicatedMap<V> {
 	/**
 	 * Removes a key. That includes an earlier write that has yet to arrive.
 	 * @param key the key
-	 * @throws IllegalStateException if the map is full and does not know the key
 	 */
 	void remove(String key);
 
@@ -67,7 +68,9 @@ public interface ReplicatedMap<V> {
 	 * Returns a live, read-only view of the local copy. Its iterators are weakly
 	 * consistent, and have no defined order. The view can be obtained at any time, but
 	 * reading it before the fetch throws, except for {@code toString}, {@code hashCode},
-	 * and a Micrometer gauge.
+	 * and a Micrometer gauge. The view includes the key of a value that this member
+	 * cannot decode, and only asking for that value throws an
+	 * {@link IllegalStateException}.
 	 * @return the view
 	 */
 	Map<String, V> asMap();

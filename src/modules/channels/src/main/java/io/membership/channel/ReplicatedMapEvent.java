@@ -14,7 +14,8 @@ import org.springframework.core.ResolvableTypeProvider;
  * <p>
  * The events of a map are published one at a time and in order, on a thread that may
  * block and may use the map. If the listeners fall behind, the waiting changes of a key
- * are merged into their net effect.
+ * are merged into their net effect. A value that this member cannot decode causes no
+ * event, so the old value of the next one is the last that it could decode.
  * <p>
  * Events begin when the context is refreshed. The application becomes ready when the
  * listeners have processed the entries that were fetched or loaded at startup, or after a
@@ -35,7 +36,7 @@ public final class ReplicatedMapEvent<V> extends ApplicationEvent implements Res
 		ADDED,
 		/** The value was replaced, possibly by an equal one. */
 		UPDATED,
-		/** The key was removed, or now has a value that this member cannot decode. */
+		/** The key was removed. */
 		REMOVED,
 		/** The time to live has passed. */
 		EXPIRED

@@ -32,7 +32,7 @@ final class Buckets {
 
 	void add(MapEntry entry, long keyHash) {
 		Bucket bucket = getOrCreate(indexOf(keyHash));
-		bucket.sum += entry.versionHash(keyHash);
+		bucket.sum += entry.versionHash(keyHash, entry.isTombstone());
 		bucket.count++;
 		entry.next = bucket.first;
 		if (bucket.first != null) {
@@ -44,7 +44,7 @@ final class Buckets {
 	void remove(MapEntry entry, long keyHash) {
 		int index = indexOf(keyHash);
 		Bucket bucket = Objects.requireNonNull(get(index));
-		bucket.sum -= entry.versionHash(keyHash);
+		bucket.sum -= entry.versionHash(keyHash, entry.isTombstone());
 		if (--bucket.count == 0) {
 			shardOf(index)[index % SHARD_SIZE] = null;
 		}
@@ -62,15 +62,39 @@ final class Buckets {
 		entry.next = null;
 	}
 
-	/** Adds the entries of a bucket to a page, unless a peer has the same ones. */
+	/** Adds the entries of a bucket to a page, unless a peer is known to have them. */
 	void collect(int index, Buckets remote, List<MapEntry> page) {
 		Bucket bucket = get(index);
 		Bucket other = remote.get(index);
-		if (bucket != null && (other == null || other.sum != bucket.sum)) {
-			for (MapEntry entry = bucket.first; entry != null; entry = entry.next) {
-				page.add(entry);
+		if (bucket == null || (other != null && (other.sum == bucket.sum || collectSingle(bucket, other, page)))) {
+			return;
+		}
+		for (MapEntry entry = bucket.first; entry != null; entry = entry.next) {
+			page.add(entry);
+		}
+	}
+
+	/**
+	 * Returns whether one new or expired entry explains the difference of the sums, and
+	 * adds it if the peer needs it. Under steady writes, copies always differ by what is
+	 * in transit, and whole buckets would make that cost grow with the map.
+	 */
+	private static boolean collectSingle(Bucket bucket, Bucket other, List<MapEntry> page) {
+		boolean added = bucket.count - 1 == other.count;
+		if (!added && bucket.count != other.count) {
+			return false;
+		}
+		for (MapEntry entry = bucket.first; entry != null; entry = entry.next) {
+			long keyHash = MapEntry.hash(entry.key());
+			long remoteHash = added ? 0 : entry.versionHash(keyHash, !entry.isTombstone());
+			if (entry.versionHash(keyHash, entry.isTombstone()) - remoteHash == bucket.sum - other.sum) {
+				if (added || entry.isTombstone()) {
+					page.add(entry);
+				}
+				return true;
 			}
 		}
+		return false;
 	}
 
 	void write(ByteWriter out) {

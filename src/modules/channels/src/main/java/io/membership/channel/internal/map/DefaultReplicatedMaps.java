@@ -59,7 +59,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 	/** The maps whose creation has succeeded. */
 	private final List<String> names = new CopyOnWriteArrayList<>();
 
-	private final MapMemory memory = new MapMemory();
+	private final MapMemory memory = new MapMemory(Runtime.getRuntime().maxMemory());
 
 	private final List<Consumer<String>> observers = new CopyOnWriteArrayList<>();
 
@@ -222,7 +222,7 @@ public final class DefaultReplicatedMaps implements ReplicatedMaps, AopInfrastru
 		Assert.state(this.maps.size() < MAX_MAPS, () -> "Map '" + name + "' cannot be created, because this member has "
 				+ "reached the limit of " + MAX_MAPS + " maps. Combine maps, for example with a prefix in each key");
 		ValueCodec codec = new ValueCodec(this.payloads, type.getType());
-		MapValues values = new MapValues(name, codec, this.clock);
+		MapValues values = new MapValues(name, codec, this.memory, this.clock);
 		MapEvents<V> events = new MapEvents<>(name, ResolvableType.forType(type), values, this.member, this.clock,
 				this.listener);
 		MapTable table = new MapTable(name, this.clock, this.retentionMillis, this.memory, events);

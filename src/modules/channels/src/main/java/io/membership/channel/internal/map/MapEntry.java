@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li><em>Text:</em> only the string, which encodes to the same bytes again.
  * <li><em>Decoded:</em> the bytes and the object. An object can be many times as large as
- * its bytes, so it is held softly, unless it is a scalar.
+ * its bytes, so it is held softly, unless it is a scalar or the maps are small.
  * <li><em>Encoded:</em> only the bytes, before it is decoded or after the garbage
  * collector has taken the object.
  * <li><em>Undecodable:</em> the bytes, and the value that listeners have last seen.
@@ -25,6 +25,14 @@ import org.jspecify.annotations.Nullable;
 final class MapEntry {
 
 	private record Undecodable(@Nullable MapEntry lastReadable) {
+	}
+
+	private static final class SoftValue extends SoftReference<Object> {
+
+		SoftValue(Object value) {
+			super(value);
+		}
+
 	}
 
 	static final int MAX_BYTES = 64 * 1024;
@@ -43,7 +51,7 @@ final class MapEntry {
 	private static final int OVERHEAD_BYTES = 160;
 
 	/** The bytes, and an estimate for the decoded object. */
-	private static final int MEMORY_PER_BYTE = 3;
+	static final int MEMORY_PER_BYTE = 3;
 
 	private final String key;
 
@@ -114,7 +122,7 @@ final class MapEntry {
 	/** Returns the object of a text or a decoded value, and otherwise {@code null}. */
 	@Nullable Object value() {
 		Object value = this.held;
-		if (value instanceof SoftReference<?> reference) {
+		if (value instanceof SoftValue reference) {
 			return reference.get();
 		}
 		return (value instanceof Undecodable) ? null : value;
@@ -136,10 +144,10 @@ final class MapEntry {
 		return isTombstone() ? null : this;
 	}
 
-	void setValue(Object decoded) {
+	void setValue(Object decoded, boolean softly) {
 		boolean scalar = decoded instanceof String || decoded instanceof Number || decoded instanceof Boolean
 				|| decoded instanceof Enum;
-		this.held = scalar ? decoded : new SoftReference<>(decoded);
+		this.held = (softly && !scalar) ? new SoftValue(decoded) : decoded;
 	}
 
 	void setUndecodable(@Nullable MapEntry replaced) {
@@ -176,9 +184,12 @@ final class MapEntry {
 		return OVERHEAD_BYTES + Math.max((long) MEMORY_PER_BYTE * this.size, this.size + retained);
 	}
 
-	/** Returns the contribution to the digest, given the {@link #hash} of the key. */
-	long versionHash(long keyHash) {
-		return mix(mix(keyHash + this.timestamp) + 2L * this.writer + (isTombstone() ? 1 : 0));
+	/**
+	 * Returns what this version contributes to the digest as a value or as a tombstone,
+	 * given the {@link #hash} of the key.
+	 */
+	long versionHash(long keyHash, boolean tombstone) {
+		return mix(mix(keyHash + this.timestamp) + 2L * this.writer + (tombstone ? 1 : 0));
 	}
 
 	void write(ByteWriter out, long now) {

@@ -16,13 +16,24 @@ final class MapMemory {
 	/** Leaves room for members that have written concurrently, each up to the limit. */
 	private static final int REMOTE_LIMIT_FACTOR = 4;
 
+	/** Measured with a deadline and an event that waits, as during a startup. */
+	private static final int HEAP_BYTES_PER_VALUE = 320;
+
 	private final List<MapTable> tables = new CopyOnWriteArrayList<>();
 
 	private final AtomicLong valueBytes = new AtomicLong();
 
 	private final AtomicLong tombstoneBytes = new AtomicLong();
 
+	private final AtomicLong valueCount = new AtomicLong();
+
+	private final long heapBytes;
+
 	private volatile long limit;
+
+	MapMemory(long heapBytes) {
+		this.heapBytes = heapBytes;
+	}
 
 	long limit() {
 		return this.limit;
@@ -36,6 +47,14 @@ final class MapMemory {
 		return this.valueBytes.get();
 	}
 
+	/**
+	 * Returns whether even objects of many times their weight leave room. They then need
+	 * no soft reference, which slows down reads.
+	 */
+	boolean isAlmostEmpty() {
+		return valueBytes() < this.limit / 16;
+	}
+
 	void add(MapTable table) {
 		this.tables.add(table);
 	}
@@ -44,13 +63,27 @@ final class MapMemory {
 		this.tables.remove(table);
 	}
 
-	void account(boolean tombstone, long bytes) {
-		(tombstone ? this.tombstoneBytes : this.valueBytes).addAndGet(bytes);
+	/** Adds an entry with the sign 1, and removes it with -1. */
+	void account(MapEntry entry, int sign) {
+		if (entry.isTombstone()) {
+			this.tombstoneBytes.addAndGet(sign * entry.weight());
+		}
+		else {
+			this.valueBytes.addAndGet(sign * entry.weight());
+			this.valueCount.addAndGet(sign);
+		}
 	}
 
 	/** Returns whether the values may grow by a write of this member or of a peer. */
 	boolean fits(long growth, boolean local) {
-		return growth <= 0 || valueBytes() + growth <= (local ? 1 : REMOTE_LIMIT_FACTOR) * this.limit;
+		long bytes = valueBytes() + growth;
+		if (growth <= 0 || bytes <= this.limit) {
+			return true;
+		}
+		// Tiny entries take twice their weight. Four times the default limit of them
+		// would be the whole heap.
+		long heapUsed = this.valueCount.get() * HEAP_BYTES_PER_VALUE + bytes / MapEntry.MEMORY_PER_BYTE;
+		return !local && bytes <= ((heapUsed < this.heapBytes / 5 * 3) ? REMOTE_LIMIT_FACTOR : 2) * this.limit;
 	}
 
 	/**

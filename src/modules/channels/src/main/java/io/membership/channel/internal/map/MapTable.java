@@ -328,7 +328,7 @@ final class MapTable {
 	@SuppressWarnings("NonAtomicVolatileUpdate") // Only written under the lock.
 	private void account(MapEntry entry, int sign) {
 		long bytes = sign * entry.weight();
-		this.memory.account(entry.isTombstone(), bytes);
+		this.memory.account(entry, sign);
 		if (entry.isTombstone()) {
 			this.tombstoneBytes += bytes;
 		}

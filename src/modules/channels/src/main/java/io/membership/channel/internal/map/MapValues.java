@@ -26,11 +26,14 @@ final class MapValues {
 
 	private final ValueCodec codec;
 
+	private final MapMemory memory;
+
 	private final MapClock clock;
 
-	MapValues(String name, ValueCodec codec, MapClock clock) {
+	MapValues(String name, ValueCodec codec, MapMemory memory, MapClock clock) {
 		this.name = name;
 		this.codec = codec;
+		this.memory = memory;
 		this.clock = clock;
 	}
 
@@ -44,7 +47,7 @@ final class MapValues {
 				&& MapEntry.isLossless(text, Objects.requireNonNull(entry.encoded()))) {
 			return entry.withText(text);
 		}
-		entry.setValue(decoded);
+		entry.setValue(decoded, !this.memory.isAlmostEmpty());
 		return entry;
 	}
 
@@ -80,7 +83,7 @@ final class MapValues {
 		try {
 			Object value = this.codec.decode(Objects.requireNonNull(entry.encoded()));
 			if (!entry.isUndecodable()) {
-				entry.setValue(value);
+				entry.setValue(value, !this.memory.isAlmostEmpty());
 			}
 			return value;
 		}

@@ -447,9 +447,9 @@ class ReplicatedMapTests {
 		clock.start(member.runtime());
 		Consumer<ReplicatedMapEvent<String>> ignore = (event) -> {
 		};
-		MapMemory memory = new MapMemory();
+		MapMemory memory = new MapMemory(Long.MAX_VALUE);
 		memory.setLimit(limit);
-		MapValues values = new MapValues("table", new ValueCodec(NUMBERS, String.class), clock);
+		MapValues values = new MapValues("table", new ValueCodec(NUMBERS, String.class), memory, clock);
 		MapTable table = new MapTable("table", clock, RETENTION.toMillis(), memory,
 				new MapEvents<>("table", ResolvableType.forClass(String.class), values, member, clock, ignore));
 		memory.add(table);
