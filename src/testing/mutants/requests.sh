@@ -19,7 +19,7 @@ mutant 'the members in a request are free' PushPullTests#anOversizedEntryCountsT
 mutant 'the user state in a request is free' UnauthenticatedStreamTests#aDecodedRequestOfAnyKindIsDroppedIfItExceedsTheBudget \
   InboundRequests.java 'return state.userState().length +' 'return'
 mutant 'a channel message is free' UnauthenticatedStreamTests#aDecodedRequestOfAnyKindIsDroppedIfItExceedsTheBudget \
-  InboundRequests.java 'extension.body().length' '0'
+  InboundRequests.java 'extension.length()' '0'
 mutant 'a user message is free' UnauthenticatedStreamTests#aDecodedRequestOfAnyKindIsDroppedIfItExceedsTheBudget \
   InboundRequests.java '? user.payload().length' '? 0'
 mutant 'a handled request keeps its memory' PushPullTests#requestsReleaseTheirSlotsAndTheirMemory \

@@ -21,7 +21,12 @@ public record ExtensionMessage(Kind kind, byte[] head, byte[] tail) implements M
 	/** Returns the bytes, whose format depends on the kind. */
 	public byte[] body() {
 		return (this.tail.length == 0) ? this.head
-				: new ByteWriter(this.head.length + this.tail.length).raw(this.head).raw(this.tail).toByteArray();
+				: new ByteWriter(length()).raw(this.head).raw(this.tail).toByteArray();
+	}
+
+	/** Returns the length of the body, without joining its parts. */
+	public int length() {
+		return this.head.length + this.tail.length;
 	}
 
 	@Override

@@ -86,8 +86,8 @@ public final class MessageCodec {
 			case ERROR -> MessageSchemas.writeErrorReply(out, (Message.ErrorReply) message);
 			case USER ->
 				writeLength(out, ((Message.User) message).payload().length).raw(((Message.User) message).payload());
-			case EXTENSION -> writeExtension(writeLength(out, 1 + ((ExtensionMessage) message).body().length),
-					(ExtensionMessage) message);
+			case EXTENSION ->
+				writeExtension(writeLength(out, 1 + ((ExtensionMessage) message).length()), (ExtensionMessage) message);
 			case PUSH_PULL -> writePushPull(out, (Message.PushPull) message);
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no stream form");

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,9 @@ public final class StreamCodec {
 	static final int ENCRYPT_HEADER_BYTES = 5;
 
 	private static final int MAX_SMALL_MESSAGE_BYTES = 1024;
+
+	/** A state without pages must arrive within one timeout, even on a slow network. */
+	private static final int MAX_UNCOMPRESSED_STATE_BYTES = 4 * 1024 * 1024;
 
 	private static final String ENCRYPTED_ERROR = "remote state is encrypted and encryption is not configured";
 
@@ -144,9 +148,11 @@ public final class StreamCodec {
 	private byte[] encodeBody(Message message) {
 		byte[] plain = MessageCodec.encodeStream(message);
 		boolean large = plain.length > MAX_SMALL_MESSAGE_BYTES;
-		// Do not compress a large user message, such as a direct query. LZW would take
-		// several times as long as all the rest of its processing.
-		if (!this.settings.compression() || (large && message instanceof Message.User)) {
+		// Do not compress a large payload, such as a direct query or the page of a state.
+		// LZW would take several times as long as all the rest of its processing.
+		boolean payload = message instanceof Message.User
+				|| (message instanceof ExtensionMessage && plain.length <= MAX_UNCOMPRESSED_STATE_BYTES);
+		if (!this.settings.compression() || (large && payload)) {
 			return plain;
 		}
 		// LZW makes dense data a third longer, which could exceed the receiver's limit.

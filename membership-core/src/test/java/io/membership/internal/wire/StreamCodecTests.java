@@ -12,6 +12,7 @@ import io.membership.Keyring;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;
 import org.junit.jupiter.api.Tag;
@@ -290,6 +291,24 @@ class StreamCodecTests {
 		byte[] frame = codec.encodeRequest(new Message.User(new byte[20 * 1024 * 1024]));
 		assertThat(codec.requestScanner().scan(frame, frame.length)).isEqualTo(frame.length);
 		assertThat(((Message.User) codec.decodeRequest(frame)).payload()).hasSize(20 * 1024 * 1024);
+	}
+
+	@Test
+	void thePageOfAStateIsCopiedOnceAndNotCompressed() throws FrameRefusedException {
+		StreamCodec codec = new StreamCodec(Settings.of("", Keyring.empty(), true, 2));
+		ExtensionMessage page = new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, new byte[20], new byte[2_200_000]);
+		byte[] frame = codec.encodeRequest(page);
+		assertThat(frame.length).isGreaterThan(page.length());
+		assertThat(((ExtensionMessage) codec.decodeRequest(frame)).body()).isEqualTo(page.body());
+		assertThat(Allocations.of(() -> codec.encodeRequest(page))).isLessThan(page.length() + 100_000L);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 900, 5_000_000 })
+	void aSmallMessageAndAVeryLargeStateAreCompressed(int bytes) {
+		assertThat(new StreamCodec(Settings.of("", Keyring.empty(), true, 2))
+			.encodeRequest(new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, new byte[bytes])))
+			.hasSizeLessThan(bytes / 2);
 	}
 
 	private static Message.PushPull pushPull(int nodes, int state) {

@@ -156,7 +156,7 @@ final class DefaultExtensionHost implements ExtensionHost {
 	public void sendOnStream(InetSocketAddress to, ExtensionMessage message, Runnable sent,
 			Consumer<IOException> failed) {
 		NodeContext context = this.parts.context;
-		int size = message.body().length + STREAM_OVERHEAD_BYTES;
+		int size = message.length() + STREAM_OVERHEAD_BYTES;
 		if (this.streamsByRecipient.containsKey(to)
 				&& this.unsentBytes + size > context.memory().share(MemoryBudget.Use.STREAMS).limit()) {
 			context.refusals().recordDrop(TransportDrop.BYTE_BUDGET, Addresses.format(to));

@@ -143,7 +143,7 @@ final class InboundRequests {
 			return state.userState().length + state.nodes().stream().mapToLong(InboundRequests::estimateBytes).sum();
 		}
 		if (message instanceof ExtensionMessage extension) {
-			return extension.body().length;
+			return extension.length();
 		}
 		return (message instanceof Message.User user) ? user.payload().length : 0;
 	}

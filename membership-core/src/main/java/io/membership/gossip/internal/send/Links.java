@@ -148,8 +148,8 @@ public final class Links {
 		}
 
 		private void startStream(Transfer<? extends Message> transfer, Message message) {
-			int size = STREAM_OVERHEAD_BYTES + ((message instanceof ExtensionMessage extension)
-					? extension.body().length : ((Message.User) message).payload().length);
+			int size = STREAM_OVERHEAD_BYTES + ((message instanceof ExtensionMessage extension) ? extension.length()
+					: ((Message.User) message).payload().length);
 			this.openStreams++;
 			Links.this.bytesOnStreams += size;
 			Links.this.streams.send(this.to, message, Links.this.context.config().transport().tcpTimeout(),

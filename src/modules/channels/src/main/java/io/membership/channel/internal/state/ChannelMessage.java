@@ -2,6 +2,7 @@ package io.membership.channel.internal.state;
 
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
 
 /**
@@ -125,36 +126,33 @@ sealed interface ChannelMessage {
 	record Unavailable(String channel, String sender, long exchange, boolean open) implements ChannelMessage {
 	}
 
-	static byte[] encode(ChannelMessage message) {
-		ByteWriter out = new ByteWriter().u8(VERSION);
-		if (message instanceof Summary summary) {
-			out.u8(1).text(summary.channel()).text(summary.sender()).varint(summary.exchange()).raw(summary.hash());
-		}
-		else if (message instanceof Digest digest) {
-			out.u8(2).text(digest.channel()).text(digest.sender()).varint(digest.exchange()).raw(digest.digest());
-		}
-		else if (message instanceof Difference difference) {
-			out.u8(3)
-				.text(difference.channel())
-				.text(difference.sender())
-				.varint(difference.exchange())
-				.u8(difference.last() ? 1 : 0)
-				.bytes(difference.digest())
-				.raw(difference.difference());
-		}
-		else if (message instanceof Request request) {
-			out.u8(4).text(request.channel()).text(request.sender()).varint(request.exchange());
-			if (request.hasCopy()) {
-				out.u8(1);
-			}
-		}
-		else if (message instanceof Unavailable unavailable) {
-			out.u8(5).text(unavailable.channel()).text(unavailable.sender()).varint(unavailable.exchange());
-			if (unavailable.open()) {
-				out.u8(1);
-			}
-		}
-		return out.toByteArray();
+	/** Encodes a message without copying its digest or difference. */
+	static ExtensionMessage encode(ChannelMessage message) {
+		return switch (message) {
+			case Summary summary -> join(header(1, summary), summary.hash());
+			case Digest digest -> join(header(2, digest), digest.digest());
+			case Difference difference ->
+				join(header(3, difference).u8(difference.last() ? 1 : 0).bytes(difference.digest()),
+						difference.difference());
+			case Request request -> join(header(4, request), optionalFlag(request.hasCopy()));
+			case Unavailable unavailable -> join(header(5, unavailable), optionalFlag(unavailable.open()));
+		};
+	}
+
+	private static ByteWriter header(int kind, ChannelMessage message) {
+		return new ByteWriter().u8(VERSION)
+			.u8(kind)
+			.text(message.channel())
+			.text(message.sender())
+			.varint(message.exchange());
+	}
+
+	private static byte[] optionalFlag(boolean set) {
+		return set ? new byte[] { 1 } : new byte[0];
+	}
+
+	private static ExtensionMessage join(ByteWriter head, byte[] rest) {
+		return new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, head.toByteArray(), rest);
 	}
 
 	static ChannelMessage decode(byte[] message) throws WireException {

@@ -33,10 +33,10 @@ final class ChannelTransport {
 	 * limit, so what exceeds the budget takes a stream, which has one.
 	 * @param preferLink whether more messages will follow, which justifies a link
 	 */
-	void send(String member, InetSocketAddress to, byte[] encoded, boolean preferLink, Consumer<Boolean> ended) {
-		ExtensionMessage message = new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, encoded);
-		int size = OVERHEAD_BYTES + encoded.length;
-		if (!preferLink || encoded.length >= LARGE_MESSAGE_BYTES
+	void send(String member, InetSocketAddress to, ExtensionMessage message, boolean preferLink,
+			Consumer<Boolean> ended) {
+		int size = OVERHEAD_BYTES + message.length();
+		if (!preferLink || message.length() >= LARGE_MESSAGE_BYTES
 				|| this.bytesOnLinks + size > this.host.memory().share(MemoryBudget.Use.STREAMS).limit()) {
 			this.host.sendOnStream(to, message, () -> ended.accept(true), (_) -> ended.accept(false));
 			return;

@@ -10,6 +10,7 @@ import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.state.ChannelMessage.Difference;
 import io.membership.channel.internal.state.MessageSender.Route;
+import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.RateLimit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -63,14 +64,14 @@ final class MessageSender {
 	}
 
 	void send(ClusterMember to, ChannelMessage message, Route route) {
-		byte[] encoded = ChannelMessage.encode(message);
-		if (!refuseIfOversized(encoded.length)) {
+		ExtensionMessage encoded = ChannelMessage.encode(message);
+		if (!refuseIfOversized(encoded.length())) {
 			send(to, encoded, route,
-					message instanceof Difference && encoded.length >= ChannelTransport.LARGE_MESSAGE_BYTES);
+					message instanceof Difference && encoded.length() >= ChannelTransport.LARGE_MESSAGE_BYTES);
 		}
 	}
 
-	private void send(ClusterMember to, byte[] encoded, Route route, boolean large) {
+	private void send(ClusterMember to, ExtensionMessage encoded, Route route, boolean large) {
 		if (large && !this.largeTransfers.add(to.name())) {
 			if (route == Route.REQUESTED) {
 				this.postponedPage = () -> send(to, encoded, route, true);
@@ -80,7 +81,7 @@ final class MessageSender {
 			}
 			return;
 		}
-		this.context.metrics().add(Counter.BYTES_SENT, encoded.length);
+		this.context.metrics().add(Counter.BYTES_SENT, encoded.length());
 		this.transport.send(to.name(), to.address(), encoded, route != Route.PERIODIC, (delivered) -> {
 			if (large) {
 				onLargeTransferEnded(to.name());

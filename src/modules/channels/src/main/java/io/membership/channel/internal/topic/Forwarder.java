@@ -28,11 +28,11 @@ final class Forwarder {
 		}
 		// A segment that has come on a link requests a status, and continues on a link.
 		boolean onLink = packet instanceof Data data && data.segment() != null && data.ackRequested();
-		if (!onLink || (!next.hasLinks && encoded.body().length <= this.peers.network.maxMessageBytes())) {
+		if (!onLink || (!next.hasLinks && encoded.length() <= this.peers.network.maxMessageBytes())) {
 			this.peers.network.send(next.address, encoded);
 		}
 		else if (next.hasLinks && this.queuedBytes < this.peers.memory.limit() / 10) {
-			this.queuedBytes += SegmentBuffer.ENTRY_OVERHEAD_BYTES + encoded.body().length;
+			this.queuedBytes += SegmentBuffer.ENTRY_OVERHEAD_BYTES + encoded.length();
 			this.peers.network.sendOnLink(next.name, next.address, new Forwarded(encoded));
 		}
 	}
@@ -52,7 +52,7 @@ final class Forwarder {
 
 		@Override
 		public void acknowledged() {
-			Forwarder.this.queuedBytes -= SegmentBuffer.ENTRY_OVERHEAD_BYTES + this.message.body().length;
+			Forwarder.this.queuedBytes -= SegmentBuffer.ENTRY_OVERHEAD_BYTES + this.message.length();
 		}
 
 		@Override

@@ -20,7 +20,7 @@ class ChannelFuzzTests {
 			.of(new ChannelMessage.Summary("words", "n1", 5, new byte[16]),
 					new ChannelMessage.Digest("words", "n1", 1L << 40, new byte[9]),
 					new ChannelMessage.Difference("words", "n1", -1, true, new byte[9], new byte[9]))
-			.map(ChannelMessage::encode);
+			.map((message) -> ChannelMessage.encode(message).body());
 	}
 
 	@MethodSource("messages")
@@ -28,8 +28,8 @@ class ChannelFuzzTests {
 	void message(byte[] message) {
 		assertThat(Allocations.of(() -> {
 			try {
-				byte[] again = ChannelMessage.encode(ChannelMessage.decode(message));
-				assertThat(ChannelMessage.encode(ChannelMessage.decode(again))).isEqualTo(again);
+				byte[] again = ChannelMessage.encode(ChannelMessage.decode(message)).body();
+				assertThat(ChannelMessage.encode(ChannelMessage.decode(again)).body()).isEqualTo(again);
 			}
 			catch (WireException ex) {
 				assertThat(ex.getMessage()).isEqualTo(SafeText.of(ex.getMessage()));

@@ -35,9 +35,7 @@ class ChannelVectorTests {
 		ChannelMessage decoded = ChannelMessage.decode(((ExtensionMessage) MessageCodec
 			.decodeStream(ChannelVectors.bytes(name), 0, ChannelVectors.bytes(name).length)).body());
 		assertThat(decoded).usingRecursiveComparison().isEqualTo(expected);
-		assertThat(MessageCodec
-			.encodeStream(new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, ChannelMessage.encode(decoded))))
-			.isEqualTo(ChannelVectors.bytes(name));
+		assertThat(MessageCodec.encodeStream(ChannelMessage.encode(decoded))).isEqualTo(ChannelVectors.bytes(name));
 	}
 
 }

@@ -409,7 +409,7 @@ class StateChannelTests {
 				new ChannelMessage.Difference("words", "n1", 7, false, new byte[0], bytes("evil")),
 				new ChannelMessage.Difference("words", "n1", 7, true, new byte[0], bytes("evil")),
 				new ChannelMessage.Summary("other", "n1", 1, hash))) {
-			forge(victim, ChannelMessage.encode(forged));
+			forge(victim, ChannelMessage.encode(forged).body());
 		}
 		forge(victim, new byte[] { 9 });
 		run(60);
@@ -428,7 +428,7 @@ class StateChannelTests {
 			.of(new ChannelMessage.Summary(channel, "n1", 5, new byte[16]),
 					new ChannelMessage.Digest(channel, "n1", 5, bytes("forged")),
 					new ChannelMessage.Difference(channel, "n1", 5, false, bytes("forged"), bytes("forged")))
-			.map(ChannelMessage::encode)
+			.map((message) -> ChannelMessage.encode(message).body())
 			.toList();
 		Random random = new Random(1);
 		for (int i = 0; i < 500; i++) {
@@ -468,7 +468,8 @@ class StateChannelTests {
 		MemberlistMetrics metrics = InternalMemberlist.of(target.cluster.memberlist()).metrics();
 		byte[] recorded = ChannelMessage
 			.encode(onLink ? new ChannelMessage.Request(target.channel.name(), "n1", 7, false)
-					: new ChannelMessage.Summary(target.channel.name(), "n1", 7, new byte[0]));
+					: new ChannelMessage.Summary(target.channel.name(), "n1", 7, new byte[0]))
+			.body();
 		for (int round = 0; round < 2; round++) {
 			long before = metrics.drops(TransportDrop.BYTE_BUDGET);
 			this.nodes.get(1).member.faults().pause();
