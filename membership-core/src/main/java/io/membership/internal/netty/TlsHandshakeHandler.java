@@ -214,9 +214,13 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 	 */
 	private boolean isWithheldAlert(ByteBuf record) {
 		return this.inbound && this.state != State.AUTHENTICATED && record.isReadable()
-				&& record.getByte(record.readerIndex()) == ALERT_RECORD
-				&& this.streamContext.boundary().handler() instanceof TransportHandler member
-				&& !member.isEstablished();
+				&& record.getByte(record.readerIndex()) == ALERT_RECORD && refuser() == null;
+	}
+
+	/** Returns the member if it is established, and so may refuse a peer. */
+	private @Nullable TransportHandler refuser() {
+		TransportHandler member = this.streamContext.boundary().handler();
+		return (member != null && member.isEstablished()) ? member : null;
 	}
 
 	private boolean reserveOrDropConnection(int bytes) {
@@ -390,9 +394,8 @@ final class TlsHandshakeHandler extends ChannelDuplexHandler implements Executor
 		if (this.inbound && this.limitException == null && !canceled && !(cause instanceof ClosedChannelException)
 				&& toHandshakeException(cause) instanceof FrameRefusedException refusal) {
 			this.streamContext.boundary().reportDrop(refusal.reason(), this.peer);
-			if (cause instanceof NotSslRecordException
-					&& this.streamContext.boundary().handler() instanceof TransportHandler member
-					&& member.isEstablished()) {
+			TransportHandler member = refuser();
+			if (cause instanceof NotSslRecordException && member != null) {
 				// The engine sends no alert to a peer that does not speak TLS. Send one,
 				// so that the peer can report the mismatch.
 				stream.pipeline()

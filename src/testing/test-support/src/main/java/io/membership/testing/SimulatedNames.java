@@ -28,6 +28,7 @@ public final class SimulatedNames {
 
 	private boolean failing;
 
+	/** Creates a name server without records, whose caches follow the given time. */
 	public SimulatedNames(Supplier<Duration> clock) {
 		this.clock = clock;
 	}

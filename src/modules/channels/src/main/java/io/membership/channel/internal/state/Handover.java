@@ -196,7 +196,7 @@ final class Handover {
 		Standing standing = reply.standing();
 		Runnable confirm = () -> {
 			if (this.search.owns(exchange, peer)) {
-				onPageMerged(exchange, peer, standing, page);
+				onPageMerged(peer, standing, page);
 			}
 		};
 		if (standing != Standing.COMPLETE || page.last || reply.difference().length == 0) {
@@ -211,7 +211,7 @@ final class Handover {
 	 * A peer that is leaving does not count, because its own handover may have been
 	 * computed before the merge.
 	 */
-	private void onPageMerged(long exchange, String peer, Standing standing, Page page) {
+	private void onPageMerged(String peer, Standing standing, Page page) {
 		if (standing != Standing.COMPLETE) {
 			this.incompleteHolder = (standing == Standing.INCOMPLETE) ? peer : this.incompleteHolder;
 			this.search.giveUpOn(peer);
