@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 import io.membership.catalog.internal.ServiceDiscovery;
-import io.membership.channel.ForgedMessages;
+import io.membership.channel.internal.state.ForgedMessages;
 import io.membership.channel.internal.topic.ForgedDirectMessages;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.wire.Message;

@@ -1,4 +1,4 @@
-package io.membership.channel;
+package io.membership.channel.internal.state;
 
 import io.membership.internal.spi.ByteWriter;
 
@@ -16,7 +16,8 @@ public final class ForgedMessages {
 	/** The beginning of an exchange that the receiver has to answer with its digest. */
 	public static byte[] exchange(String channel, String sender, long number) {
 		return ChannelMessage
-			.encode(new ChannelMessage.Summary(channel, sender, number, new byte[ChannelMessage.HASH_BYTES]));
+			.encode(new ChannelMessage.Summary(channel, sender, number, new byte[ChannelMessage.HASH_BYTES]))
+			.body();
 	}
 
 }
