@@ -47,6 +47,11 @@ public final class ByteWriter {
 		return u8((int) left);
 	}
 
+	/** Returns the number of bytes that {@link #varint} writes. */
+	public static int varintSize(long value) {
+		return Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(value | 1), 7);
+	}
+
 	/**
 	 * Writes bytes, preceded by their length.
 	 * @param value the bytes

@@ -29,7 +29,7 @@ final class AesGcm {
 
 	private static final int BLOCK_BYTES = 16;
 
-	private static final int HEADER_BYTES = 1 + NONCE_BYTES;
+	static final int HEADER_BYTES = 1 + NONCE_BYTES;
 
 	private final Keyring keyring;
 

@@ -78,6 +78,11 @@ public final class MessageCodec {
 	 * limit of the receiver
 	 */
 	public static byte[] encodeStream(Message message) {
+		return writeStream(message).toByteArray();
+	}
+
+	/** Like {@link #encodeStream}, but has not copied a large payload yet. */
+	static MsgpackWriter writeStream(Message message) {
 		MessageType type = message.type();
 		MsgpackWriter out = MsgpackWriter.forType(type.code());
 		switch (type) {
@@ -92,7 +97,7 @@ public final class MessageCodec {
 			case INDIRECT_PING, NACK, SUSPECT, ALIVE, DEAD, COMPOUND, COMPRESS, ENCRYPT, HAS_CRC ->
 				throw new IllegalArgumentException("A " + type + " message has no stream form");
 		}
-		return out.toByteArray();
+		return out;
 	}
 
 	/**

@@ -3,12 +3,12 @@ package io.membership.internal.wire;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
+import io.membership.internal.spi.msgpack.MsgpackWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,40 +145,39 @@ public final class StreamCodec {
 						: type == MessageType.PING.code());
 	}
 
-	private byte[] encodeBody(Message message) {
-		byte[] plain = MessageCodec.encodeStream(message);
-		boolean large = plain.length > MAX_SMALL_MESSAGE_BYTES;
+	private MsgpackWriter writeBody(Message message) {
+		MsgpackWriter body = MessageCodec.writeStream(message);
+		boolean large = body.size() > MAX_SMALL_MESSAGE_BYTES;
 		// Do not compress a large payload, such as a direct query or the page of a state.
 		// LZW would take several times as long as all the rest of its processing.
 		boolean payload = message instanceof Message.User
-				|| (message instanceof ExtensionMessage && plain.length <= MAX_UNCOMPRESSED_STATE_BYTES);
+				|| (message instanceof ExtensionMessage && body.size() <= MAX_UNCOMPRESSED_STATE_BYTES);
 		if (!this.settings.compression() || (large && payload)) {
-			return plain;
+			return body;
 		}
+		byte[] plain = body.toByteArray();
 		// LZW makes dense data a third longer, which could exceed the receiver's limit.
-		return large ? Objects.requireNonNullElse(new Compression().compressIfShorter(plain), plain)
-				: new Compression().compress(plain);
+		byte[] compressed = large ? new Compression().compressIfShorter(plain) : new Compression().compress(plain);
+		return (compressed != null) ? new MsgpackWriter().raw(compressed) : body;
 	}
 
+	/** Copies the body into the frame once, and encrypts it there. */
 	private byte[] encode(Message message, byte[] header) {
-		byte[] body = encodeBody(message);
+		MsgpackWriter body = writeBody(message);
+		int at = header.length;
 		if (!this.settings.encryptsOutgoing()) {
-			if (header.length == 0) {
-				return body;
-			}
-			return ByteBuffer.allocate(header.length + body.length).put(header).put(body).array();
+			return ByteBuffer.wrap(body.toByteArray(at, at + body.size())).put(header).array();
 		}
 		int version = this.settings.encryptionVersion();
-		int length = AesGcm.recordLength(version, body.length);
+		int length = AesGcm.recordLength(version, body.size());
 		if (length > MAX_ENCRYPTED_BYTES) {
 			throw new IllegalArgumentException(
 					"Encrypted message of " + length + " bytes exceeds the limit of " + MAX_ENCRYPTED_BYTES);
 		}
-		byte[] frame = Arrays.copyOf(header, header.length + ENCRYPT_HEADER_BYTES + length);
-		int at = header.length;
-		frame[at] = (byte) MessageType.ENCRYPT.code();
-		ByteBuffer.wrap(frame).putInt(at + 1, length);
-		new AesGcm(this.settings.keyring(), this.nonces.get()).encrypt(version, body, 0, body.length,
+		int bodyAt = at + ENCRYPT_HEADER_BYTES + AesGcm.HEADER_BYTES;
+		byte[] frame = body.toByteArray(bodyAt, at + ENCRYPT_HEADER_BYTES + length);
+		ByteBuffer.wrap(frame).put(header).put((byte) MessageType.ENCRYPT.code()).putInt(length);
+		new AesGcm(this.settings.keyring(), this.nonces.get()).encrypt(version, frame, bodyAt, body.size(),
 				associatedData(frame, at), frame, at + ENCRYPT_HEADER_BYTES);
 		return frame;
 	}

@@ -293,9 +293,11 @@ class StreamCodecTests {
 		assertThat(((Message.User) codec.decodeRequest(frame)).payload()).hasSize(20 * 1024 * 1024);
 	}
 
-	@Test
-	void thePageOfAStateIsCopiedOnceAndNotCompressed() throws FrameRefusedException {
-		StreamCodec codec = new StreamCodec(Settings.of("", Keyring.empty(), true, 2));
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void thePageOfAStateIsCopiedOnceAndNotCompressed(boolean encrypted) throws FrameRefusedException {
+		StreamCodec codec = new StreamCodec(
+				Settings.of("l", encrypted ? Keyring.of(List.of(Settings.KEY)) : Keyring.empty(), true, 2));
 		ExtensionMessage page = new ExtensionMessage(ExtensionMessage.Kind.CHANNEL, new byte[20], new byte[2_200_000]);
 		byte[] frame = codec.encodeRequest(page);
 		assertThat(frame.length).isGreaterThan(page.length());

@@ -179,12 +179,22 @@ public final class MsgpackWriter {
 	 * @return a copy
 	 */
 	public byte[] toByteArray() {
+		return toByteArray(0, size());
+	}
+
+	/** Returns a new array of a length that has the bytes written so far at an index. */
+	public byte[] toByteArray(int at, int arrayLength) {
 		int offset = this.deferredOffset;
-		byte[] all = new byte[this.length + this.deferred.length];
-		System.arraycopy(this.buf, 0, all, 0, offset);
-		System.arraycopy(this.deferred, 0, all, offset, this.deferred.length);
-		System.arraycopy(this.buf, offset, all, offset + this.deferred.length, this.length - offset);
+		byte[] all = new byte[arrayLength];
+		System.arraycopy(this.buf, 0, all, at, offset);
+		System.arraycopy(this.deferred, 0, all, at + offset, this.deferred.length);
+		System.arraycopy(this.buf, offset, all, at + offset + this.deferred.length, this.length - offset);
 		return all;
+	}
+
+	/** Returns the number of bytes written so far. */
+	public int size() {
+		return this.length + this.deferred.length;
 	}
 
 	/** Writes the name of a field, which is ASCII, without allocating its bytes. */

@@ -26,11 +26,15 @@ final class Buckets {
 
 	private final @Nullable Bucket[] @Nullable [] shards = new Bucket[COUNT / SHARD_SIZE][];
 
+	/** Kept until the next change, because an exchange asks for it several times. */
+	private byte @Nullable [] digest;
+
 	static int indexOf(long keyHash) {
 		return (int) (keyHash >>> (Long.SIZE - BITS));
 	}
 
 	void add(MapEntry entry, long keyHash) {
+		this.digest = null;
 		Bucket bucket = getOrCreate(indexOf(keyHash));
 		bucket.sum += entry.versionHash(keyHash, entry.isTombstone());
 		bucket.count++;
@@ -42,6 +46,7 @@ final class Buckets {
 	}
 
 	void remove(MapEntry entry, long keyHash) {
+		this.digest = null;
 		int index = indexOf(keyHash);
 		Bucket bucket = Objects.requireNonNull(get(index));
 		bucket.sum -= entry.versionHash(keyHash, entry.isTombstone());
@@ -98,6 +103,14 @@ final class Buckets {
 	}
 
 	void write(ByteWriter out) {
+		if (this.digest == null) {
+			this.digest = computeDigest();
+		}
+		out.raw(this.digest);
+	}
+
+	private byte[] computeDigest() {
+		ByteWriter out = new ByteWriter();
 		ByteBuffer sum = ByteBuffer.allocate(Long.BYTES);
 		int next = 0;
 		for (int i = 0; i < COUNT; i++) {
@@ -107,6 +120,7 @@ final class Buckets {
 				next = i + 1;
 			}
 		}
+		return out.toByteArray();
 	}
 
 	/** Reads a digest, as buckets without entries. */

@@ -45,9 +45,6 @@ final class MapEntry {
 	/** What {@link #write} adds to {@link #size} at least. */
 	static final int MIN_HEADER_BYTES = 5;
 
-	/** What it adds at most. */
-	static final int MAX_HEADER_BYTES = 28;
-
 	private static final int OVERHEAD_BYTES = 160;
 
 	/** The bytes, and an estimate for the decoded object. */
@@ -194,7 +191,7 @@ final class MapEntry {
 
 	void write(ByteWriter out, long now) {
 		out.text(this.key).varint(this.timestamp).varint(Integer.toUnsignedLong(this.writer));
-		out.varint((this.deadline == NEVER) ? 0 : Math.max(0, this.deadline - now) + 1);
+		out.varint(encodeDeadline(now));
 		byte[] bytes = (this.encoded == null && this.held instanceof String text) ? utf8(text) : this.encoded;
 		if (bytes != null) {
 			out.u8(1).bytes(bytes);
@@ -202,6 +199,19 @@ final class MapEntry {
 		else {
 			out.u8(0);
 		}
+	}
+
+	/** Returns the number of bytes that {@link #write} writes. */
+	int writtenSize(long now) {
+		int keySize = utf8(this.key).length;
+		return ByteWriter.varintSize(keySize) + ByteWriter.varintSize(this.timestamp)
+				+ ByteWriter.varintSize(Integer.toUnsignedLong(this.writer))
+				+ ByteWriter.varintSize(encodeDeadline(now)) + 1
+				+ (isTombstone() ? 0 : ByteWriter.varintSize(this.size - keySize)) + this.size;
+	}
+
+	private long encodeDeadline(long now) {
+		return (this.deadline == NEVER) ? 0 : Math.max(0, this.deadline - now) + 1;
 	}
 
 	/** Reads an entry, without decoding its value. */

@@ -187,9 +187,10 @@ final class MapState implements SizedState, PagedState {
 	}
 
 	private byte[] encode(MapHeader header, List<MapEntry> entries) {
-		int maxBytes = entries.stream().mapToInt((entry) -> entry.size() + MapEntry.MAX_HEADER_BYTES).sum();
-		ByteWriter out = header.writeTo(new ByteWriter(maxBytes + Integer.BYTES));
 		long now = this.clock.millis();
+		// The exact size saves a copy of the page.
+		int size = entries.stream().mapToInt((entry) -> entry.writtenSize(now)).sum();
+		ByteWriter out = header.writeTo(new ByteWriter(ByteWriter.varintSize(header.toNumber()) + size));
 		entries.forEach((entry) -> entry.write(out, now));
 		return out.toByteArray();
 	}

@@ -62,6 +62,20 @@ class MapFormatTests {
 		assertThat(keysOfDifference(this.local, this.remote)).hasSize(4);
 	}
 
+	@Test
+	void anEntryKnowsItsWrittenSize() {
+		for (int length : new int[] { 0, 127, 128, 16_384 }) {
+			String text = "é".repeat(length / 2) + "x".repeat(length % 2);
+			for (MapEntry entry : List.of(MapEntry.tombstone(text, length, -1, 1000),
+					new MapEntry("k", Long.MAX_VALUE, length, MapEntry.NEVER, 1 + length, null, text),
+					new MapEntry(text, 0, 0, length, 2 * length, new byte[length], null))) {
+				ByteWriter out = new ByteWriter();
+				entry.write(out, 1);
+				assertThat(entry.writtenSize(1)).isEqualTo(out.size());
+			}
+		}
+	}
+
 	private void share(int count) {
 		for (MapState state : List.of(this.local, this.remote)) {
 			KEYS.subList(0, count).forEach((key) -> state.merge(entry(key, 1, "v")));
