@@ -33,5 +33,6 @@ for rows in "$@"; do
   esac
   # shellcheck disable=SC2086
   "$@" "${JAVA_HOME:+$JAVA_HOME/bin/}java" ${JAVA_OPTS:--Xms1g -Xmx1g} -XX:-UseDynamicNumberOfCompilerThreads \
+    --enable-native-access=ALL-UNNAMED \
     -cp "$CLASS_PATH" io.membership.benchmarks.peers.CostBenchmark "${PAIRS:-5}" "${WARM_UP:-19}" $rows
 done

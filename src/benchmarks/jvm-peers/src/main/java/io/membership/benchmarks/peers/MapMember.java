@@ -1,6 +1,8 @@
 package io.membership.benchmarks.peers;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -8,14 +10,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
+import javax.management.JMException;
+
+import io.membership.benchmarks.peers.MapLibrary.Flag;
+
 /** Carries out the steps of the {@link MapBenchmark} in one process. */
 final class MapMember {
 
-	static final int MEMBERS = 3;
-
 	private static final long TIMEOUT_SECONDS = 120;
 
-	private static final long POLL_NANOS = 1_000_000;
+	private static final long POLL_NANOS = 10_000_000;
 
 	/** This library and its peer. */
 	private final List<MapLibrary> libraries = List.of(new MembershipMaps(), new HazelcastMaps());
@@ -27,13 +31,17 @@ final class MapMember {
 	}
 
 	/** Runs a step, and returns its measurement, or zero if it has none. */
-	long run(Step step, int side, int argument) throws InterruptedException {
+	long run(Step step, int side, int argument) throws InterruptedException, IOException, JMException {
 		MapLibrary library = library(side);
 		switch (step) {
 			case START -> library.start();
+			case FORGET -> library.forget();
+			case USE_KEY ->
+				System.setProperty("membership.encryption.keys", Base64.getEncoder().encodeToString(new byte[32]));
 			case STOP -> library.stop();
 			case SETTLE -> await("a settled cluster", () -> library.isSettled(argument));
-			case OPEN -> library.open("map-" + argument);
+			case OPEN_RECORDS -> library.open("map-" + argument, Flag.class);
+			case OPEN_STRINGS -> library.open("map-" + argument, String.class);
 			case AWAIT_ENTRIES -> await(argument + " entries", () -> library.size() == argument);
 			case LISTEN -> library.listen((flag) -> this.delays.add(System.nanoTime() - flag.writtenNanos()));
 			case NEXT_DELAY -> {
@@ -43,6 +51,12 @@ final class MapMember {
 				}
 				return delay;
 			}
+			case CPU_TIME -> {
+				return Usage.ofThisProcess(0).cpuNanos();
+			}
+			case ALLOCATED -> {
+				return Usage.readAllocatedBytes();
+			}
 			case HEAP -> {
 				System.gc();
 				return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
@@ -51,7 +65,7 @@ final class MapMember {
 		return 0;
 	}
 
-	private static void await(String what, BooleanSupplier condition) {
+	static void await(String what, BooleanSupplier condition) {
 		long start = System.nanoTime();
 		while (!condition.getAsBoolean()) {
 			if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS)) {
@@ -63,7 +77,8 @@ final class MapMember {
 
 	enum Step {
 
-		START, STOP, SETTLE, OPEN, AWAIT_ENTRIES, LISTEN, NEXT_DELAY, HEAP
+		START, FORGET, USE_KEY, STOP, SETTLE, OPEN_RECORDS, OPEN_STRINGS, AWAIT_ENTRIES, LISTEN, NEXT_DELAY, CPU_TIME,
+		ALLOCATED, HEAP
 
 	}
 

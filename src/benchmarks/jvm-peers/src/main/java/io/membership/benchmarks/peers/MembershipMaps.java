@@ -1,5 +1,6 @@
 package io.membership.benchmarks.peers;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -20,7 +21,7 @@ final class MembershipMaps implements MapLibrary {
 
 	private @Nullable ConfigurableApplicationContext context;
 
-	private @Nullable ReplicatedMap<Flag> map;
+	private @Nullable ReplicatedMap<Object> map;
 
 	@Override
 	public void start() {
@@ -30,6 +31,7 @@ final class MembershipMaps implements MapLibrary {
 	@Override
 	public void stop() {
 		context().close();
+		this.map = null;
 	}
 
 	@Override
@@ -38,14 +40,30 @@ final class MembershipMaps implements MapLibrary {
 	}
 
 	@Override
-	public void open(String name) {
+	@SuppressWarnings("unchecked") // The benchmark writes only values of that type.
+	public void open(String name, Class<?> valueType) {
 		context().getBean(Listener.class).target = null;
-		this.map = context().getBean(ReplicatedMaps.class).create(name, Flag.class);
+		this.map = context().getBean(ReplicatedMaps.class).create(name, (Class<Object>) valueType);
 	}
 
 	@Override
-	public void put(String key, Flag value) {
+	public void put(String key, Object value) {
 		map().put(key, value);
+	}
+
+	@Override
+	public void put(String key, Object value, Duration timeToLive) {
+		map().put(key, value, timeToLive);
+	}
+
+	@Override
+	public @Nullable Object get(String key) {
+		return map().get(key);
+	}
+
+	@Override
+	public boolean isEmpty() {
+		return map().asMap().isEmpty();
 	}
 
 	@Override
@@ -62,7 +80,7 @@ final class MembershipMaps implements MapLibrary {
 		return Objects.requireNonNull(this.context);
 	}
 
-	private ReplicatedMap<Flag> map() {
+	private ReplicatedMap<Object> map() {
 		return Objects.requireNonNull(this.map);
 	}
 

@@ -1,6 +1,10 @@
 package io.membership.benchmarks.peers;
 
 import java.io.IOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
 import java.lang.management.ManagementFactory;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -19,10 +23,20 @@ import javax.management.ObjectName;
  */
 record Usage(long cpuNanos, long compilerNanos, long allocatedBytes, long suspicions) {
 
+	/** The CPU time in microseconds. The JDK reports it only in steps of 10 ms. */
+	@SuppressWarnings("restricted")
+	private static final MethodHandle CLOCK = Linker.nativeLinker()
+		.downcallHandle(Linker.nativeLinker().defaultLookup().findOrThrow("clock"),
+				FunctionDescriptor.of(ValueLayout.JAVA_LONG));
+
 	static Usage ofThisProcess(long suspicions) throws IOException, JMException {
 		long compilers = readCompilerNanos();
-		return new Usage(attribute(ManagementFactory.OPERATING_SYSTEM_MXBEAN_NAME, "ProcessCpuTime") - compilers,
-				compilers, attribute(ManagementFactory.THREAD_MXBEAN_NAME, "TotalThreadAllocatedBytes"), suspicions);
+		return new Usage(readProcessNanos() - compilers, compilers, readAllocatedBytes(), suspicions);
+	}
+
+	static long readAllocatedBytes() throws JMException {
+		return (Long) ManagementFactory.getPlatformMBeanServer()
+			.getAttribute(new ObjectName(ManagementFactory.THREAD_MXBEAN_NAME), "TotalThreadAllocatedBytes");
 	}
 
 	static Usage parse(String line) {
@@ -48,8 +62,13 @@ record Usage(long cpuNanos, long compilerNanos, long allocatedBytes, long suspic
 		return 100.0 * this.compilerNanos / (this.cpuNanos + this.compilerNanos);
 	}
 
-	private static long attribute(String bean, String name) throws JMException {
-		return (Long) ManagementFactory.getPlatformMBeanServer().getAttribute(new ObjectName(bean), name);
+	private static long readProcessNanos() {
+		try {
+			return 1000 * (long) CLOCK.invokeExact();
+		}
+		catch (Throwable ex) {
+			throw new IllegalStateException("Cannot read the CPU time", ex);
+		}
 	}
 
 	/** Requires {@code -XX:-UseDynamicNumberOfCompilerThreads}. */
