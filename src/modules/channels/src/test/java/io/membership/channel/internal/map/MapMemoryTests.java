@@ -58,6 +58,17 @@ class MapMemoryTests {
 	}
 
 	@Test
+	void aMemberWithMoreRoomDropsTheSameTombstones() {
+		MapNode large = new MapNode(this.world, "large", this.a, 4 * MapNode.LIMIT);
+		for (int i = 0; i < 2 * CAPACITY; i++) {
+			large.map.remove(key("k", i));
+			this.world.advance(Duration.ofMillis(10));
+		}
+		assertThat(large.status().bytes()).isLessThan(MapNode.LIMIT + 10_000);
+		assertQuiet(this.a, this.b, large);
+	}
+
+	@Test
 	void roomIsMadeWithoutWaitingForATimer() {
 		churn(this.a, "k", 3 * CAPACITY);
 		assertThat(this.a.status().bytes()).isLessThan(MapNode.LIMIT + 10_000);
