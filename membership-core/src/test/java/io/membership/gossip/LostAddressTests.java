@@ -5,11 +5,14 @@ import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 
 import ch.qos.logback.classic.Level;
 import io.membership.MemberChange;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.spi.ExtensionHandler;
+import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -45,6 +48,19 @@ class LostAddressTests {
 			.contains("no longer has the address 10.0.0.1", "Restart");
 		moveTo("10.0.0.1");
 		assertThat(InternalMemberlist.of(member).metrics().isAddressLost()).isFalse();
+	}
+
+	/** Otherwise, creating a map would block until the application is restarted. */
+	@Test
+	void aMemberWithoutItsAddressCanConcludeThatNobodyHasAState() throws IOException {
+		Memberlist member = start((network) -> network);
+		AtomicReference<ExtensionHost> host = new AtomicReference<>();
+		InternalMemberlist.of(member).getOrCreateExtension(() -> (started) -> {
+			host.set(started);
+			return ExtensionHandler.NONE;
+		});
+		moveTo("192.168.1.7");
+		assertThat(host.get().isRejoining()).isFalse();
 	}
 
 	@Test

@@ -72,8 +72,9 @@ public interface ExtensionHost {
 	@Nullable String scopeOf(String member);
 
 	/**
-	 * Returns whether this member has lost its name or its address, or has regained it so
-	 * recently that it may not see its peers yet.
+	 * Returns whether this member has lost its name, or has regained it so recently that
+	 * it may not see its peers yet. A lost address does not count, because it may never
+	 * return.
 	 */
 	boolean isRejoining();
 

@@ -104,7 +104,7 @@ final class DefaultExtensionHost implements ExtensionHost {
 
 	@Override
 	public boolean isRejoining() {
-		return this.parts.transport.wasDetachedWithin(this.parts.context.config().seeds().grace());
+		return this.parts.transport.wasNameLostWithin(this.parts.context.config().seeds().grace());
 	}
 
 	@Override
