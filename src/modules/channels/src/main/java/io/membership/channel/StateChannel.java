@@ -57,10 +57,11 @@ public interface StateChannel extends AutoCloseable {
 	 * The confirmation is an exchange of the states, so flush batches rather than single
 	 * changes if the state has no {@linkplain ReplicatedState#digest() digest}. A member
 	 * that is still searching for its cluster or fetching the state finishes that first.
+	 * Do not wait for the result in a method of the state, or with a lock that one needs.
 	 * @return completes off the event loop; fails if this member is not running, cannot
 	 * fetch the state, or shuts down first, or if another holder exists but none has
 	 * confirmed the changes within {@code membership.leave.timeout} of the last
-	 * acknowledgment
+	 * acknowledgment, or if a present member acknowledges nothing for over a minute
 	 */
 	CompletableFuture<@Nullable Void> flush();
 

@@ -34,7 +34,7 @@ record MapHeader(int position, boolean loaded) {
 	 */
 	int firstBucket(boolean loadedNow) {
 		MapHeader previousPage = of(this.position);
-		return (previousPage.loaded == loadedNow) ? previousPage.position : 0;
+		return (previousPage.loaded == loadedNow || this.position == MAX_CURSOR) ? previousPage.position : 0;
 	}
 
 	ByteWriter writeTo(ByteWriter out) {

@@ -210,7 +210,9 @@ final class MapState implements SizedState, PagedState {
 		try {
 			ByteReader in = new ByteReader(digest, 0);
 			MapHeader header = new MapHeader(Math.min(cursor, MapHeader.MAX_CURSOR), MapHeader.read(in, 0).loaded());
-			return header.writeTo(new ByteWriter()).raw(in.readRemaining()).toByteArray();
+			ByteWriter out = header.writeTo(new ByteWriter());
+			// No bucket follows the last cursor, so none is compared.
+			return ((cursor < MapHeader.MAX_CURSOR) ? out.raw(in.readRemaining()) : out).toByteArray();
 		}
 		catch (WireException ex) {
 			return digest;

@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
  * LOST        this member makes a change                          CURRENT
  *             another member uses the channel                     STALLED
  * CURRENT     an exchange has brought a full page                 PAGING
+ *             periodically, while entries are missing             PAGING
  * PAGING      the last page is merged, or none for ten seconds    CURRENT
  * REFRESHING  as for FETCHING, or the call has timed out          CURRENT
  * </pre> A call leads to REFRESHING if this member has the state, and otherwise to
@@ -138,6 +139,12 @@ final class CatchUp {
 	/** Whether this search has merged a copy that lacks entries. */
 	private boolean mergedIncompleteCopy;
 
+	/** The overflows whose entries a search that ends now has fetched again. */
+	private long overflowsBeforeSearch;
+
+	/** The overflows that no longer matter. */
+	private volatile long repairedOverflows;
+
 	private Cancellable pagingTimeout = Cancellable.NONE;
 
 	private Cancellable fetchTimeout = Cancellable.NONE;
@@ -153,7 +160,7 @@ final class CatchUp {
 		this.search = new PeerSearch(context,
 				() -> context.holders().present().stream().sorted(Holders.BY_AGE).toList(),
 				(peer, number) -> transfer.request(peer, number, hasState()), () -> !context.host().isRejoining(),
-				() -> finish(this.mergedIncompleteCopy));
+				this::onAllDeclined);
 	}
 
 	/**
@@ -181,6 +188,22 @@ final class CatchUp {
 		return this.state == State.CURRENT;
 	}
 
+	/** Returns whether no entry is missing for lack of room. Any thread. */
+	boolean isComplete() {
+		return this.context.stateCalls().overflowCount() == this.repairedOverflows;
+	}
+
+	/**
+	 * Fetches the entries for which there was no room. A repair cannot tell whether they
+	 * have arrived, because its peer may lack the same ones.
+	 */
+	void retryIfIncomplete() {
+		if (this.state == State.CURRENT && !isComplete()) {
+			this.overflowsBeforeSearch = this.context.stateCalls().overflowCount();
+			startPaging();
+		}
+	}
+
 	/**
 	 * Returns whether the digest describes the state. It does not include what is in
 	 * transit, so a peer would send the same entries again.
@@ -198,6 +221,7 @@ final class CatchUp {
 	}
 
 	void start() {
+		this.overflowsBeforeSearch = this.context.stateCalls().overflowCount();
 		this.host.arrival().whenDecided().whenComplete((arrival, failure) -> {
 			if (failure != null) {
 				this.fetched.completeExceptionally(failure);
@@ -316,26 +340,36 @@ final class CatchUp {
 		long exchange = reply.exchange();
 		String peer = reply.sender();
 		int size = reply.difference().length;
-		boolean incomplete = reply.standing() == Standing.INCOMPLETE;
-		boolean awaited = this.search.owns(exchange, peer);
-		this.transfer.merge(reply, awaited, awaited, (overflowed) -> {
+		Standing standing = reply.standing();
+		this.transfer.merge(reply, this.search.owns(exchange, peer), (overflowed) -> {
 			if (!this.search.owns(exchange, peer)) {
 				return;
 			}
 			if (overflowed) {
 				onOverflow();
 			}
-			else if (incomplete && size < ReplicatedState.PAGE_BYTES) {
+			else if (standing == Standing.INCOMPLETE && size < ReplicatedState.PAGE_BYTES) {
 				// What each lacks, another may have.
 				this.mergedIncompleteCopy = true;
 				this.search.giveUpOn(peer);
 			}
 			else {
+				if (standing == Standing.COMPLETE && size < ReplicatedState.PAGE_BYTES) {
+					this.repairedOverflows = this.overflowsBeforeSearch;
+				}
 				// A state without a digest is always sent whole. Report its size as zero,
 				// or a large one would be fetched again and again.
 				onDifferenceMerged(this.context.stateCalls().hasDigest() ? size : 0);
 			}
 		});
+	}
+
+	/** What no member has is no longer missing. */
+	private void onAllDeclined() {
+		if (this.context.holders().unreachable().isEmpty()) {
+			this.repairedOverflows = this.overflowsBeforeSearch;
+		}
+		finish(this.mergedIncompleteCopy);
 	}
 
 	/** Accepts the answer of a member, unless it is too early for a transfer. */
@@ -379,13 +413,17 @@ final class CatchUp {
 	 */
 	void onPageReceived() {
 		if (this.state == State.CURRENT) {
-			this.state = State.PAGING;
-			this.search.start(0);
-			restartPagingTimeout();
+			startPaging();
 		}
 		if (this.state != State.ARRIVING && this.state != State.LOST) {
 			this.search.extendTransfer();
 		}
+	}
+
+	private void startPaging() {
+		this.state = State.PAGING;
+		this.search.start(0);
+		restartPagingTimeout();
 	}
 
 	private void restartPagingTimeout() {

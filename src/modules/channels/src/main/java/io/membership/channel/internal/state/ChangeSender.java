@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.membership.channel.ChannelMetrics.Counter;
 import io.membership.channel.internal.topic.Topic;
 import io.membership.internal.spi.ByteWriter;
+import io.membership.internal.spi.Cancellable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -187,7 +188,7 @@ final class ChangeSender {
 	private void completeIfStalled(CompletableFuture<?> ended, Duration period) {
 		long before = topic().acknowledgedPosition();
 		if (!ended.isDone()) {
-			this.context.runtime().schedule(period.toNanos(), () -> {
+			Cancellable timer = this.context.runtime().schedule(period.toNanos(), () -> {
 				if (topic().acknowledgedPosition() > before) {
 					completeIfStalled(ended, period);
 				}
@@ -195,6 +196,7 @@ final class ChangeSender {
 					ended.complete(null);
 				}
 			});
+			ended.thenRun(timer::cancel);
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -39,6 +40,9 @@ final class Channel implements Topic.Listener, ChangeSender.Listener, StateTrans
 
 	/** The part of a flush's timeout in which acknowledgments must make progress. */
 	private static final int STALL_DIVISOR = 20;
+
+	/** Longer than it takes to declare a silent member failed. */
+	private static final Duration MAX_STALL = Duration.ofMinutes(1);
 
 	private final ChannelContext context;
 
@@ -147,16 +151,28 @@ final class Channel implements Topic.Listener, ChangeSender.Listener, StateTrans
 	 */
 	private CompletableFuture<?> flushChanges(Duration timeout) {
 		if (this.handover.hasDeferredChanges()) {
-			return this.handover.start(timeout).thenCompose((_) -> this.changes.whenAcknowledged());
+			return this.handover.start(timeout).thenCompose((_) -> failIfStalled(this.changes.whenAcknowledged()));
 		}
 		CompletableFuture<?> acknowledged = this.changes.whenAcknowledged();
 		if (!this.audience.confirmsFlush() || !this.handover.hasUnconfirmedChanges()) {
-			return acknowledged;
+			return failIfStalled(acknowledged);
 		}
 		Duration period = timeout.dividedBy(STALL_DIVISOR);
 		return this.changes.whenDoneOrStalled(acknowledged, period)
 			.thenCompose((_) -> this.handover.start(timeout.minus(period.multipliedBy(2))))
-			.thenCompose((_) -> acknowledged);
+			.thenCompose((_) -> failIfStalled(acknowledged));
+	}
+
+	/** A member that only TCP reaches stays alive, and never acknowledges. */
+	private CompletableFuture<?> failIfStalled(CompletableFuture<?> acknowledged) {
+		if (!this.audience.confirmsFlush()) {
+			return acknowledged;
+		}
+		return this.changes.whenDoneOrStalled(acknowledged, MAX_STALL)
+			.thenCompose((_) -> acknowledged.isDone() ? acknowledged
+					: CompletableFuture
+						.failedFuture(new TimeoutException("A member has acknowledged no change of channel '" + name()
+								+ "' for a minute. The log names it")));
 	}
 
 	/** Completes when this member may leave without taking any of the state with it. */
@@ -201,7 +217,7 @@ final class Channel implements Topic.Listener, ChangeSender.Listener, StateTrans
 
 	/** Any thread. */
 	boolean isComplete() {
-		return isCaughtUp() && this.transfer.isComplete();
+		return isCaughtUp() && this.catchUp.isComplete();
 	}
 
 	/** Any thread. */

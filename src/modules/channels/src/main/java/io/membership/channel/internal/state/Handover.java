@@ -33,6 +33,12 @@ final class Handover {
 	/** A member that has asked for the state this recently may still be fetching it. */
 	private static final long FETCHING_WINDOW_NANOS = 10_000_000_000L;
 
+	/**
+	 * Each request is answered with a digest, so repeating it within a round trip would
+	 * clog the link to a distant member.
+	 */
+	private static final long REPEAT_DELAY_NANOS = 1_000_000_000L;
+
 	private static final int MAX_REMEMBERED = 256;
 
 	private final ChannelContext context;
@@ -51,6 +57,9 @@ final class Handover {
 
 	/** Where the page of each exchange of this round begins. */
 	private final Map<Long, Integer> cursorsByExchange = new LruMap<>(MAX_REMEMBERED);
+
+	/** The members that have yet to answer a request for the current page. */
+	private final Map<String, Long> askedAtNanosByMember = new LruMap<>(MAX_REMEMBERED);
 
 	/** A holder that has had no room for the state in this round. */
 	private @Nullable String incompleteHolder;
@@ -150,6 +159,7 @@ final class Handover {
 
 	/** Keeps asking a member that declines only because it is still fetching. */
 	void onDeclined(Unavailable reply) {
+		this.askedAtNanosByMember.remove(reply.sender());
 		Long requestedAt = this.requestedAtNanosByMember.get(reply.sender());
 		if (requestedAt == null || this.context.runtime().nanoTime() - requestedAt > FETCHING_WINDOW_NANOS) {
 			this.search.onDeclined(reply.exchange(), reply.sender());
@@ -161,8 +171,13 @@ final class Handover {
 	 * may reach a new process of the same name, which lacks the earlier pages.
 	 */
 	private void sendRequest(ClusterMember peer, long exchange) {
-		this.cursorsByExchange.put(exchange, this.search.takeCursor(peer.name()));
-		this.transfer.request(peer, exchange, true);
+		long now = this.context.runtime().nanoTime();
+		Long askedAt = this.askedAtNanosByMember.get(peer.name());
+		if (askedAt == null || now - askedAt >= REPEAT_DELAY_NANOS) {
+			this.askedAtNanosByMember.put(peer.name(), now);
+			this.cursorsByExchange.put(exchange, this.search.takeCursor(peer.name()));
+			this.transfer.request(peer, exchange, true);
+		}
 	}
 
 	/** Sends a page if the digest answers a request of this round, and asks for none. */
@@ -171,6 +186,7 @@ final class Handover {
 		if (!this.search.owns(exchange, digest.sender())) {
 			return false;
 		}
+		this.askedAtNanosByMember.remove(digest.sender());
 		Integer cursor = this.cursorsByExchange.get(exchange);
 		if (cursor != null && this.search.tryBeginTransfer(digest.sender())) {
 			Page page = new Page();
@@ -223,6 +239,7 @@ final class Handover {
 			// A late answer to an earlier request would start at the first page again,
 			// which steady writes keep different.
 			this.cursorsByExchange.clear();
+			this.askedAtNanosByMember.clear();
 			this.search.advanceCursor(peer, page.nextCursor);
 			this.search.requestNextPage();
 		}
@@ -270,6 +287,7 @@ final class Handover {
 		}
 		this.search.finish();
 		this.cursorsByExchange.clear();
+		this.askedAtNanosByMember.clear();
 		this.incompleteHolder = null;
 		if (!this.queued.isEmpty()) {
 			this.waiting.addAll(this.queued);

@@ -164,7 +164,7 @@ final class Repair {
 	void onDigest(Digest digest) {
 		this.begun.take(digest.exchange(), digest.sender())
 			.ifPresent((route) -> this.transfer.answer(digest, PagedState.START, PagedState.START, route, (_, _) -> {
-			}, (reply) -> this.transfer.merge(reply, false, true, (_) -> {
+			}, (reply) -> this.transfer.merge(reply, false, (_) -> {
 			})));
 	}
 
@@ -228,6 +228,7 @@ final class Repair {
 		this.runtime.schedule(interval / 2 + this.runtime.random().nextLong(interval),
 				() -> runPeriodicExchange(cleanUp));
 		cleanUp.run();
+		this.catchUp.retryIfIncomplete();
 		this.begun.removeExpired();
 		this.retries = 0;
 		if (this.catchUp.canExchange()) {

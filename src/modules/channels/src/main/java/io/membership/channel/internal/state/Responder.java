@@ -78,12 +78,10 @@ final class Responder {
 			return;
 		}
 		this.transfer.computeDigestAndHash((digest, hash) -> {
-			if (Arrays.equals(hash, summary.hash())) {
-				this.transfer.onEqualCopy();
-			}
 			// Send no digest if too many exchanges are open to track this one, because
 			// the peer's reply would be refused.
-			else if (this.answered.tryAdd(summary.exchange(), peer.name(), false, Opening.SUMMARY)) {
+			if (!Arrays.equals(hash, summary.hash())
+					&& this.answered.tryAdd(summary.exchange(), peer.name(), false, Opening.SUMMARY)) {
 				sendDigest(peer, summary.exchange(), digest, Route.PERIODIC);
 			}
 		});
@@ -101,7 +99,7 @@ final class Responder {
 		ClusterMember peer = this.context.holders().get(remote.sender());
 		long exchange = remote.exchange();
 		byte[] remoteDigest = remote.digest();
-		this.transfer.merge(remote, opening != Opening.SUMMARY, opening == Opening.SUMMARY, (overflowed) -> {
+		this.transfer.merge(remote, opening != Opening.SUMMARY, (overflowed) -> {
 			if (peer != null) {
 				this.transfer.computeDifference(remoteDigest,
 						(_, difference) -> reply(peer, exchange, opening, standing(opening, overflowed), difference));
@@ -124,7 +122,7 @@ final class Responder {
 
 	/** A handover cares whether this member stays, and a catch-up whether it has all. */
 	private Standing standing(Opening opening, boolean overflowed) {
-		boolean complete = !overflowed && this.transfer.isComplete();
+		boolean complete = !overflowed && this.catchUp.isComplete();
 		if (this.leaving && (complete || opening == Opening.REQUEST_WITH_COPY)) {
 			return Standing.LEAVING;
 		}

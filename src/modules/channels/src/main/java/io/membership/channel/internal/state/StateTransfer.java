@@ -66,9 +66,6 @@ final class StateTransfer {
 
 	private long localChangeCount;
 
-	/** The overflows that no longer matter, because a later exchange has had none. */
-	private volatile long repairedOverflows;
-
 	StateTransfer(ChannelContext context, MessageSender sender, Listener listener) {
 		this.context = context;
 		this.stateCalls = context.stateCalls();
@@ -83,16 +80,6 @@ final class StateTransfer {
 
 	long localChangeCount() {
 		return this.localChangeCount;
-	}
-
-	/** Returns whether no entry is missing for lack of room. Any thread. */
-	boolean isComplete() {
-		return this.stateCalls.overflowCount() == this.repairedOverflows;
-	}
-
-	/** Called when a peer has the same copy, so that it has nothing that is missing. */
-	void onEqualCopy() {
-		this.repairedOverflows = this.stateCalls.overflowCount();
 	}
 
 	void send(ClusterMember peer, ChannelMessage message, Route route) {
@@ -137,25 +124,20 @@ final class StateTransfer {
 	/**
 	 * Merges a difference.
 	 * @param requested whether a member is waiting for the exchange
-	 * @param whole whether the difference has begun at the first page, or at the end of
-	 * the previous one. If it is the last one and fits, the local copy is complete
 	 * @param then receives whether the state has had no room for a part of it. It
 	 * outlives the difference, so it must not capture the message
 	 */
-	void merge(Difference remote, boolean requested, boolean whole, Consumer<Boolean> then) {
+	void merge(Difference remote, boolean requested, Consumer<Boolean> then) {
 		String from = remote.sender();
 		byte[] difference = remote.difference();
-		boolean full = difference.length >= ReplicatedState.PAGE_BYTES;
 		// A handover sends its further pages itself, so fetching them would double them.
-		boolean page = full && !(this.stateCalls.isPaged() && requested && !remote.last());
+		boolean page = difference.length >= ReplicatedState.PAGE_BYTES
+				&& !(this.stateCalls.isPaged() && requested && !remote.last());
 		int nextCursor = this.stateCalls.cursorAfter(difference);
 		long overflowsBefore = this.stateCalls.overflowCount();
 		long localChangesBefore = this.localChangeCount;
 		Consumer<Boolean> merged = (changed) -> {
 			boolean overflowed = this.stateCalls.overflowCount() != overflowsBefore;
-			if (whole && !full && !overflowed) {
-				this.repairedOverflows = overflowsBefore;
-			}
 			then.accept(overflowed);
 			// A write by another thread makes any merge look like a change.
 			this.listener.onMerged(new Merged(from, page, nextCursor, overflowed, changed,

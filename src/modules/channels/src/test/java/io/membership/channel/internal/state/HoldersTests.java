@@ -3,6 +3,7 @@ package io.membership.channel.internal.state;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -106,6 +107,30 @@ class HoldersTests {
 	}
 
 	@Test
+	void steadyFlushesSucceedBetweenContinents() {
+		IntStream.range(0, 5000).forEach((i) -> this.writer.map.put("key-" + i, "value"));
+		List<Node> nodes = List.of(this.writer, holder("other"));
+		nodes.forEach((node) -> this.network.inbound(node.member.address(),
+				LinkConditions.GOOD.withLatency(Duration.ofMillis(200), Duration.ofMillis(220))));
+		List<CompletableFuture<?>> flushes = new ArrayList<>();
+		for (int i = 0; i < 100; i++) {
+			nodes.get(i % 2).map.put("key-" + i, "changed");
+			flushes.add(nodes.get(i % 2).map.flush());
+			this.world.advance(Duration.ofMillis(100));
+		}
+		this.world.await(CompletableFuture.allOf(flushes.toArray(CompletableFuture[]::new)));
+	}
+
+	@Test
+	void aFlushFailsIfALiveMemberNeverAcknowledges() {
+		this.network.inbound(holder("other").member.address(), LinkConditions.GOOD.withPacketsBlocked());
+		CompletableFuture<?> flushed = writeAndFlush();
+		this.world.advance(MINUTE.multipliedBy(2));
+		assertThat(this.writer.member.statusOf("other")).isEqualTo(MemberStatus.ALIVE);
+		assertThat(flushed).isCompletedExceptionally();
+	}
+
+	@Test
 	void aMemberThatHasWrittenNothingFlushesInAPartition() {
 		this.world.await(this.writer.maps.load());
 		assertThat(writeAndFlush()).isCompleted();
@@ -153,6 +178,24 @@ class HoldersTests {
 		Node newcomer = new Node("newcomer", "orders", small).fetch();
 		assertThat(newcomer.map.asMap().size())
 			.isEqualTo((completeCopyExists ? this.writer : small).map.asMap().size());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void incompleteCopiesDoNotCompleteEachOtherWhileACompleteOneExists(boolean cutOff) {
+		Node small = new Node("small", "orders", this.writer, SMALL_HEAP).fetch();
+		Node twin = new Node("twin", "orders", this.writer, SMALL_HEAP).fetch();
+		overfill(small);
+		if (cutOff) {
+			this.world.partition(this.writer.member);
+		}
+		for (int i = 0; i < 12; i++) {
+			this.world.advance(Duration.ofSeconds(10));
+			assertThat(List.of(small, twin)).noneMatch((node) -> node.maps.status("map").caughtUp());
+		}
+		this.writer.member.crash();
+		this.world.advance(MINUTE.multipliedBy(cutOff ? 6 : 2));
+		assertThat(List.of(small, twin)).allMatch((node) -> node.maps.status("map").caughtUp());
 	}
 
 	@ParameterizedTest
