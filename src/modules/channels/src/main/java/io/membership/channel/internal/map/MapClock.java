@@ -70,6 +70,11 @@ final class MapClock {
 		return timestamp - wallClock() > MAX_FOLLOWED_LEAD;
 	}
 
+	/** Returns whether a timestamp is within a minute of the wall clock. */
+	boolean isRecent(long timestamp) {
+		return Math.abs(timestamp - wallClock()) <= MAX_FOLLOWED_LEAD;
+	}
+
 	/**
 	 * Advances the clock to the timestamp of a local or remote write, unless it is far
 	 * ahead.

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * The memory that all maps of a member share. Only values count against the limit.
  * Tombstones use what the values leave, but may always take a quarter of the limit.
+ * Recent ones may take as much as the limit, so that replacing all values drops none.
  * Thread-safe.
  */
 final class MapMemory {
@@ -96,7 +97,7 @@ final class MapMemory {
 				boolean dropped = true;
 				while (dropped && isCrowded() && !this.tables.isEmpty()) {
 					dropped = Collections.max(this.tables, Comparator.comparingLong(MapTable::tombstoneBytes))
-						.dropOldestTombstones();
+						.dropOldestTombstones(Math.max(this.tombstoneBytes.get(), valueBytes()) <= this.limit);
 				}
 			}
 		}

@@ -36,6 +36,9 @@ final class MapTable {
 	 */
 	private static final long GRACE_MILLIS = 60_000;
 
+	/** Keeps each write from sorting the tombstones while they are too recent to drop. */
+	private static final long SPARE_MILLIS = 5_000;
+
 	private final Map<String, MapEntry> entries = new ConcurrentHashMap<>();
 
 	private final NavigableSet<MapEntry> byDeadline = new TreeSet<>(
@@ -63,6 +66,8 @@ final class MapTable {
 	private volatile long nextDeadline = MapEntry.NEVER;
 
 	private long horizon = NO_HORIZON;
+
+	private long sparedUntilMillis;
 
 	private boolean discarded;
 
@@ -241,8 +246,14 @@ final class MapTable {
 		this.nextDeadline = this.byDeadline.isEmpty() ? MapEntry.NEVER : this.byDeadline.first().deadline();
 	}
 
-	/** Drops the oldest quarter of the tombstones, and returns whether there were any. */
-	synchronized boolean dropOldestTombstones() {
+	/**
+	 * Drops the oldest quarter of the tombstones, and returns whether it did.
+	 * @param spareRecent whether to keep them if a peer that has paused may lack some
+	 */
+	synchronized boolean dropOldestTombstones(boolean spareRecent) {
+		if (spareRecent && this.clock.millis() < this.sparedUntilMillis) {
+			return false;
+		}
 		long[] timestamps = this.byDeadline.stream()
 			.filter(MapTable::isDroppable)
 			.mapToLong(MapEntry::timestamp)
@@ -252,6 +263,10 @@ final class MapTable {
 			return false;
 		}
 		long newest = timestamps[(timestamps.length - 1) / 4];
+		if (spareRecent && this.clock.isRecent(newest)) {
+			this.sparedUntilMillis = this.clock.millis() + SPARE_MILLIS;
+			return false;
+		}
 		// Tombstones from a clock that is ahead must go too, but only on this member.
 		long shared = Math.min(newest, this.clock.nextTimestamp() - 1);
 		if (shared > this.horizon) {

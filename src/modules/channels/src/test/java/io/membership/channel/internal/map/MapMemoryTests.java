@@ -73,6 +73,9 @@ class MapMemoryTests {
 		churn(this.a, "k", 3 * CAPACITY);
 		assertThat(this.a.status().bytes()).isLessThan(MapNode.LIMIT + 10_000);
 		IntStream.range(0, CAPACITY - 1).forEach((i) -> this.a.map.put(key("live", i), "v"));
+		assertThat(this.a.status().bytes()).isLessThan(MapNode.LIMIT * 2 + 10_000);
+		this.world.advance(MINUTE.plus(SECOND));
+		this.a.map.put(key("live", 0), "v");
 		assertThat(this.a.status().bytes()).isLessThan(MapNode.LIMIT * 5 / 4 + 10_000);
 		assertThatIllegalStateException().isThrownBy(() -> fill(this.a, "more", 5)).withMessageContaining("is full");
 	}
@@ -103,6 +106,25 @@ class MapMemoryTests {
 		// That the early one returns is the stated limit.
 		assertThat(List.of(this.a.map.asMap(), this.b.map.asMap())).containsOnly(Map.of("early", "v"));
 		assertQuiet(this.a, this.b);
+	}
+
+	@Test
+	void replacingAFullMapDuringAShortPauseBringsNoKeyBack() {
+		String value = "x".repeat(100);
+		int count = 4000;
+		for (int i = 0; i < count; i++) {
+			this.a.map.put("old-" + i, value);
+		}
+		this.world.advance(Duration.ofSeconds(10));
+		this.b.member.pause(Duration.ofSeconds(4));
+		for (int i = 0; i < count; i++) {
+			this.a.map.remove("old-" + i);
+			this.a.map.put("new-" + i, value);
+			this.world.advance(Duration.ofNanos(800_000));
+		}
+		this.world.advance(Duration.ofMinutes(2));
+		assertThat(this.a.map.asMap().size()).isEqualTo(count);
+		assertThat(this.b.map.asMap().size()).isEqualTo(count);
 	}
 
 	@Test
