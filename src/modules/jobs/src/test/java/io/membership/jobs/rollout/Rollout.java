@@ -136,13 +136,15 @@ final class Rollout {
 		this.story.add("update to " + mistyped);
 		int count = this.dice.count(this.size);
 		if (this.dice.oneIn(3)) {
-			// No other fault is added: an established member that admits the new
-			// instances
-			// counts as their cluster unless they hear the refusal in their first
-			// attempt.
+			// Only a pause is added. After any other fault, nothing shows that the
+			// application runs elsewhere, so the plain member counts as the cluster.
 			SimulatedMember plain = this.neighbors.startPlain(mistyped);
 			this.neighbors.awaitArrival(plain);
+			if (this.dice.oneIn(2) && this.deployment.oracle.in(Phase.STOPPING).isEmpty()) {
+				this.faults.pause(readyMembers(), this.faults.withinMinute());
+			}
 			this.deployment.rollBack(this.deployment.start(count, mistyped));
+			this.faults.awaitEnd();
 			this.neighbors.remove(plain);
 		}
 		else {
@@ -194,9 +196,9 @@ final class Rollout {
 	}
 
 	/**
-	 * Affects all established members, because a long fault of only some is a partition.
-	 * An instance with wrong settings gets no answer to its pings, so it cannot tell a
-	 * half-open network from an empty one.
+	 * Affects at least all instances of the application, because a long fault of only
+	 * some is a partition. An instance with wrong settings gets no answer to its pings,
+	 * so it cannot tell a half-open network from an empty one.
 	 */
 	private void hideCluster(List<SimulatedMember> wave, List<SimulatedMember> established, boolean correct) {
 		if (correct && this.dice.oneIn(2)) {
@@ -204,8 +206,12 @@ final class Rollout {
 					this.dice.pick(List.of(LinkFault.DROPPING_TCP, LinkFault.REJECTING_TCP)), this.faults.anyLength());
 		}
 		else {
-			this.faults.pause(established, this.faults.withinMinute());
+			this.faults.pause(this.dice.oneIn(2) ? established : readyMembers(), this.faults.withinMinute());
 		}
+	}
+
+	private List<SimulatedMember> readyMembers() {
+		return this.deployment.ready().stream().map((instance) -> instance.member).toList();
 	}
 
 	private void listForeignSeed() {
