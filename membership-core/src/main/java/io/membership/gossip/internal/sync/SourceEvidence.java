@@ -20,6 +20,9 @@ final class SourceEvidence {
 	/** After an outage of a source, the other members need time to register again. */
 	private static final Duration RECOVERY_TIME = Duration.ofSeconds(3);
 
+	/** Twice as many as one attempt contacts. */
+	private static final int MAX_ADDRESSES = 2 * SeedResolver.MAX_DISCOVERED_SEEDS;
+
 	private final NodeContext context;
 
 	private final Set<InetSocketAddress> addresses = new HashSet<>();
@@ -42,9 +45,7 @@ final class SourceEvidence {
 	/** Records a part of an answer, so that a slow lookup does not hide the others. */
 	void onListed(Collection<InetSocketAddress> others, boolean self) {
 		this.listsSelf |= self;
-		others.stream()
-			.limit(Math.max(0, JoinEvidence.MAX_ADDRESSES - this.addresses.size()))
-			.forEach(this.addresses::add);
+		others.stream().limit(Math.max(0, MAX_ADDRESSES - this.addresses.size())).forEach(this.addresses::add);
 		this.answered |= !others.isEmpty();
 	}
 
