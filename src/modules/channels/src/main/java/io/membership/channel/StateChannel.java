@@ -61,7 +61,8 @@ public interface StateChannel extends AutoCloseable {
 	 * @return completes off the event loop; fails if this member is not running, cannot
 	 * fetch the state, or shuts down first, or if another holder exists but none has
 	 * confirmed the changes within {@code membership.leave.timeout} of the last
-	 * acknowledgment, or if a present member acknowledges nothing for over a minute
+	 * acknowledgment or confirmed page of a map, or if a present member acknowledges
+	 * nothing for over a minute
 	 */
 	CompletableFuture<@Nullable Void> flush();
 

@@ -33,6 +33,9 @@ record ChannelContext(ExtensionHost host, StateChannelConfig config, ChannelCoun
 
 	/** Names the setting that limits the size of a state on this member. */
 	String adviseOnSize() {
+		if (this.stateCalls.isPaged()) {
+			return "If membership.limits.memory is below 12MB, raise it so that a page of the state fits.";
+		}
 		long memory = this.host.memory().share(MemoryBudget.Use.STREAMS).limit();
 		int configured = this.config.maxStateBytes();
 		return "If the state is larger than " + Math.min(memory, configured) + " bytes, "

@@ -66,6 +66,13 @@ final class Handover {
 
 	private boolean leaving;
 
+	/** The end of the furthest page of this round. A repeated page is no progress. */
+	private int furthestCursor;
+
+	private long confirmedPages;
+
+	private long pageConfirmedAtNanos;
+
 	/** Counts the local changes, and the deferrals as changes of their own. */
 	private long changeCount;
 
@@ -130,17 +137,28 @@ final class Handover {
 		}
 		CompletableFuture<Boolean> result = new CompletableFuture<>();
 		this.queued.add(result);
-		Cancellable timer = this.context.runtime().schedule(timeout.toNanos(), () -> {
+		failWithoutProgress(result, timeout.toNanos(), timeout.toNanos());
+		beginRoundIfIdle();
+		return result;
+	}
+
+	/** Each confirmed page restarts the timeout, so that a large map can be flushed. */
+	private void failWithoutProgress(CompletableFuture<Boolean> result, long delayNanos, long timeoutNanos) {
+		long pagesBefore = this.confirmedPages;
+		Cancellable timer = this.context.runtime().schedule(delayNanos, () -> {
+			if (this.confirmedPages > pagesBefore) {
+				long idle = this.context.runtime().nanoTime() - this.pageConfirmedAtNanos;
+				failWithoutProgress(result, Math.max(0, timeoutNanos - idle), timeoutNanos);
+				return;
+			}
 			this.waiting.removeIf(result::equals);
 			this.queued.removeIf(result::equals);
 			beginRoundIfIdle();
 			result.completeExceptionally(new TimeoutException("No other member has confirmed the changes of channel '"
-					+ this.context.name() + "' in time. " + this.context.adviseOnSize()
-					+ " If the state or another member is slow, raise membership.leave.timeout."));
+					+ this.context.name() + "' in time. If the state or another member is slow, raise "
+					+ "membership.leave.timeout. " + this.context.adviseOnSize()));
 		});
 		result.whenComplete((_, _) -> timer.cancel());
-		beginRoundIfIdle();
-		return result;
 	}
 
 	void close() {
@@ -240,6 +258,11 @@ final class Handover {
 			// which steady writes keep different.
 			this.cursorsByExchange.clear();
 			this.askedAtNanosByMember.clear();
+			if (page.nextCursor > this.furthestCursor) {
+				this.furthestCursor = page.nextCursor;
+				this.confirmedPages++;
+				this.pageConfirmedAtNanos = this.context.runtime().nanoTime();
+			}
 			this.search.advanceCursor(peer, page.nextCursor);
 			this.search.requestNextPage();
 		}
@@ -289,6 +312,7 @@ final class Handover {
 		this.cursorsByExchange.clear();
 		this.askedAtNanosByMember.clear();
 		this.incompleteHolder = null;
+		this.furthestCursor = PagedState.START;
 		if (!this.queued.isEmpty()) {
 			this.waiting.addAll(this.queued);
 			this.queued.clear();

@@ -151,6 +151,19 @@ class MapPagingTests {
 	}
 
 	@Test
+	void aFlushOutlastsItsTimeoutWhileItsPagesAreConfirmed() {
+		Node writer = new Node("writer", null, MEMORY).fetch();
+		Node other = new Node("other", writer, MEMORY).fetch();
+		writer.channels().setLeaveTimeout(Duration.ofMillis(1500));
+		this.world.advance(MINUTE);
+		List.of("c", "d", "b").forEach((letter) -> writer.fill(KEYS, letter));
+		Duration before = this.world.now();
+		this.world.await(writer.map.flush());
+		assertThat(other.count("b")).isEqualTo(KEYS.size());
+		assertThat(this.world.now().minus(before)).isGreaterThan(Duration.ofMillis(1500));
+	}
+
+	@Test
 	void aHandoverStartsAgainIfItsReceiverRestartsBetweenPages() {
 		Node other = new Node("other", null, MEMORY).fetch();
 		Node leaver = new Node("leaver", other, MEMORY).fetch();
