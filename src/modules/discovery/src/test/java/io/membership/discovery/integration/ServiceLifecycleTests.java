@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.MemberStatus;
 import io.membership.catalog.CatalogInstance;
@@ -102,11 +103,15 @@ class ServiceLifecycleTests {
 
 	@Test
 	void startupWaitsUntilTheSearchForTheClusterHasEnded() {
-		SeedProvider broken = () -> {
-			throw new IllegalStateException("provoked by the test");
+		AtomicBoolean failed = new AtomicBoolean();
+		SeedProvider failingOnce = () -> {
+			if (!failed.getAndSet(true)) {
+				throw new IllegalStateException("provoked by the test");
+			}
+			return List.of();
 		};
 		MemberlistConfigCustomizer seeds = (config) -> config
-			.withSeeds((join) -> join.withProvider(broken).withGrace(Duration.ofSeconds(2)));
+			.withSeeds((join) -> join.withProvider(failingOnce).withGrace(Duration.ofSeconds(2)));
 		ConfigurableApplicationContext shop = this.applications
 			.withInitializer((it) -> it.registerBean(MemberlistConfigCustomizer.class, () -> seeds))
 			.start("shop", "membership.encryption.required=false");

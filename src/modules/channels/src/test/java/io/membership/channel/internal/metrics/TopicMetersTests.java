@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
@@ -42,6 +43,7 @@ class TopicMetersTests {
 		for (SimulatedMember member : this.cluster.members()) {
 			Topic.Listener listener = mock();
 			given(listener.isReady()).willReturn(true);
+			given(listener.isReceiver(any())).willReturn(true);
 			Channels channels = Channels.of(member.memberlist());
 			InternalMemberlist.of(member.memberlist()).runtime().execute(() -> {
 				Topic opened = InternalChannels.of(channels).topics().open("test", Topic.Kind.EVENTS, listener);
@@ -75,6 +77,9 @@ class TopicMetersTests {
 
 	private void aPausedReceiverCausesBackPressureThenRefusalsAndLosses() {
 		this.receiver.pause(Duration.ofSeconds(3));
+		send(100, 100_000);
+		this.cluster.advance(Duration.ofMillis(2500));
+		// The retained messages yield to these.
 		send(100, 100_000);
 		this.cluster.advance(Duration.ofSeconds(10));
 		assertThat(value(this.sender, "undelivered", "reason", "refused")).isPositive();
