@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
  * @param name its name
  * @param address address and port
  * @param status its status, as Serf calls it
- * @param tags its tags, without the internal tag by which members with this library
+ * @param tags its tags, without the internal tags by which members with this library
  * recognize each other
  */
 public record SeenMember(String name, String address, String status, Map<String, String> tags) {
@@ -25,6 +25,7 @@ public record SeenMember(String name, String address, String status, Map<String,
 		Map<String, String> tags = new TreeMap<>();
 		member.path("tags").properties().forEach((tag) -> tags.put(tag.getKey(), tag.getValue().asString()));
 		tags.remove("_ms");
+		tags.remove("_mscope");
 		return new SeenMember(member.get("name").asString(), member.get(address).asString(),
 				member.get("status").asString(), tags);
 	}

@@ -45,7 +45,7 @@ class FirstAnnouncementTests {
 			context.start();
 			eventually(() -> assertThat(context.getBean(Quorum.class).isPresent()).isTrue());
 			Map<String, String> tags = AnnouncedTags.decode(member.localMember());
-			assertThat(tags).containsOnlyKeys("role", "_cache", "_ms");
+			assertThat(tags).containsOnlyKeys("role", "_cache", "_ms", "_mscope");
 			assertThat(AnnouncedTags.of(tags).runId()).isEqualTo(member.runId());
 			assertThat(member.localMember().incarnation()).isEqualTo(run);
 			context.stop();

@@ -7,6 +7,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.ClusterMember;
@@ -168,11 +169,15 @@ class OnOwnerTests {
 	}
 
 	private ArrivalState arrivalAfterStartup(Class<?> application, Duration grace) {
-		SeedProvider broken = () -> {
-			throw new IllegalStateException("provoked by the test");
+		AtomicBoolean failed = new AtomicBoolean();
+		SeedProvider failingOnce = () -> {
+			if (!failed.getAndSet(true)) {
+				throw new IllegalStateException("provoked by the test");
+			}
+			return List.of();
 		};
 		MemberlistConfigCustomizer seeds = (config) -> config
-			.withSeeds((join) -> join.withProvider(broken).withGrace(grace));
+			.withSeeds((join) -> join.withProvider(failingOnce).withGrace(grace));
 		ConfigurableApplicationContext context = this.applications.withSources(application)
 			.withInitializer((it) -> it.registerBean(MemberlistConfigCustomizer.class, () -> seeds))
 			.start("one", "membership.encryption.required=false");
