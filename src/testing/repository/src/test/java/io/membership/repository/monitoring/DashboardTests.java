@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,6 +64,7 @@ class DashboardTests {
 			eventually(() -> assertThat(member.messages()).containsExactly("hello"));
 		}
 		sendPacketOfAnotherCluster(seed);
+		sendEncryptedRequest(seed);
 		awaitValues(1, "membership_drops_total{reason=\"label_mismatch\"} > 0");
 		this.members.get(2).kill();
 		awaitValues(2, "membership_members{status=\"failed\"} == 1");
@@ -131,6 +133,17 @@ class DashboardTests {
 			byte[] labeled = { (byte) MessageType.LABEL, 1, 'x', (byte) MessageType.USER.code(), 0 };
 			socket.send(new DatagramPacket(labeled, labeled.length,
 					new InetSocketAddress(address.getHost(), address.getPort())));
+		}
+	}
+
+	/** The members have no key. */
+	private static void sendEncryptedRequest(SampleProcess member) throws IOException {
+		URI address = URI.create("tcp://" + member.address());
+		try (Socket socket = new Socket(address.getHost(), address.getPort())) {
+			socket.getOutputStream()
+				.write(new byte[] { (byte) MessageType.LABEL, 4, 's', 'h', 'o', 'p',
+						(byte) MessageType.ENCRYPT.code() });
+			assertThat(socket.getInputStream().readAllBytes()).as("the refusal").isNotEmpty();
 		}
 	}
 

@@ -114,7 +114,7 @@ class IncidentDrillTests {
 					.logs(1, "answers by TCP but not by UDP")
 					.recoversBy((it) -> it.network().conditions(LinkConditions.GOOD)),
 				new Situation("a wrong key", 4).when((it) -> it.restart(2, withKeys(2)))
-					.raises("MembershipAlone node-2")
+					.raises("MembershipAlone node-2", "MembershipEncryptionMismatch")
 					.shows("Views differ by", 3)
 					.showsAtLeast("Rejected traffic and errors", "decryption_failed", 1)
 					.logs(2, "10.0.0.1:7946 " + WRONG_KEY)

@@ -154,7 +154,9 @@ class RunningConsoleTests {
 				Map.of("start_join", List.of(shop.address()), "tags", Map.of("role", "db")))) {
 			agent.start();
 			this.page.showView("Members");
-			this.page.awaitText(MEMBER_NAMES, "frozen-agent");
+			// The page learns the tags of a new member after its name.
+			this.page.type(SEARCH, "role=db");
+			this.page.awaitTexts(MEMBER_NAMES, "db-1", "db-2", "frozen-agent");
 			this.page.showView("Queries");
 			this.page.prepareQuery("load", "role=db");
 			agent.process().signal("-STOP");
