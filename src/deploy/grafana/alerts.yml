@@ -246,7 +246,7 @@ groups:
       - alert: MembershipEncryptionMismatch
         expr: >-
           max by (membership_cluster) (increase(membership_drops_total{reason=~"decryption_failed|not_encrypted|unexpected_encryption|tls_refused"}[6m])) > 1.5
-        for: 6m30s
+        for: 7m
         labels:
           severity: warning
         annotations:

@@ -115,6 +115,8 @@ class IncidentDrillTests {
 					.recoversBy((it) -> it.network().conditions(LinkConditions.GOOD)),
 				new Situation("a wrong key", 4).when((it) -> it.restart(2, withKeys(2)))
 					.raises("MembershipAlone node-2", "MembershipEncryptionMismatch")
+					// Must outlast a single burst, so it may start after the usual limit.
+					.mayRaise("MembershipEncryptionMismatch")
 					.shows("Views differ by", 3)
 					.showsAtLeast("Rejected traffic and errors", "decryption_failed", 1)
 					.logs(2, "10.0.0.1:7946 " + WRONG_KEY)
