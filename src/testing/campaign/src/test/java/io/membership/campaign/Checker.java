@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 interface Checker {
 
-	/** Limit for everything. */
+	/** Limit for everything that does not depend on chance. */
 	Duration LONGEST = Duration.ofMinutes(3);
 
 	/** A listener of a member receives an event. */
@@ -29,6 +29,11 @@ interface Checker {
 
 	/** How long it may take after the heal in a small cluster with the default timing. */
 	default Duration limit() {
+		return longest();
+	}
+
+	/** How long it may take after the heal in any cluster. */
+	default Duration longest() {
 		return LONGEST;
 	}
 

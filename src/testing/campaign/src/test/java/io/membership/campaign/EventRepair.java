@@ -1,5 +1,6 @@
 package io.membership.campaign;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,12 @@ final class EventRepair implements Checker {
 	/** The number of the largest events that fit into the memory of the buffer. */
 	private static final int BUFFERED = 200;
 
+	/**
+	 * Members that have restarted ignore earlier events and do not pass them on. The last
+	 * holder and a member that lacks an event must then pick each other at random.
+	 */
+	private static final int EXCHANGES = 20;
+
 	private final CampaignCluster cluster;
 
 	/** Since when each process has the state of another member; gossip is no join. */
@@ -45,6 +52,11 @@ final class EventRepair implements Checker {
 		// an event of a member that was alone gets a later time when it meets another one
 		long latest = InternalCluster.of(at.cluster).metrics().value(Gauge.EVENT_TIME) - 1;
 		this.clock.merge(this.cluster.now(), Math.max(this.clock.lastEntry().getValue(), latest), Math::max);
+	}
+
+	@Override
+	public Duration longest() {
+		return LONGEST.plus(this.cluster.scenario.settings().pushPull().multipliedBy(EXCHANGES));
 	}
 
 	@Override

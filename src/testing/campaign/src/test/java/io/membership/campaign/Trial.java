@@ -107,7 +107,7 @@ final class Trial {
 
 	private void settle(Checker checker, String after) {
 		boolean strict = this.cluster.scenario.isTypical() && !this.cluster.isHostile();
-		Duration time = this.cluster.settle(checker, strict ? checker.limit() : Checker.LONGEST);
+		Duration time = this.cluster.settle(checker, strict ? checker.limit() : checker.longest());
 		this.report.add(checker.toString(), after, this.cluster.scenario, time);
 	}
 
