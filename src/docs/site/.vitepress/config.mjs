@@ -20,7 +20,7 @@ const groups = {
     'docker-and-clouds', 'serf-and-memberlist', 'service-discovery', 'migrating-from-eureka', 'scheduled-jobs', 'caching', 'replicated-maps',
     'leader-election', 'migrating-from-hazelcast-and-jgroups'),
   Reference: pages('reference', 'guarantees', 'limits', 'compatibility', 'properties', 'endpoints', 'meters', 'troubleshooting'),
-  Internals: pages('internals', 'architecture', 'algorithms', 'security-tests')
+  Internals: pages('internals', 'architecture', 'algorithms', 'memory-bounds')
 }
 
 const title = (page) => readFileSync(join(docs, page + '.md'), 'utf8').match(/^# (.+)$/m)[1]

@@ -21,6 +21,7 @@ import io.membership.cluster.keys.KeyRotation;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -198,6 +199,7 @@ class ClusterKeysTests {
 	}
 
 	@Test
+	@Verifies("security-keys-hidden")
 	void noOutputAboutKeysRevealsThem() {
 		try (RecordedLog log = new RecordedLog("io.membership")) {
 			List<SimulatedMember> three = form(3);

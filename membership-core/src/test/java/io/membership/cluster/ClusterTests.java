@@ -10,6 +10,7 @@ import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ClusterTests extends ClusterScenario {
 
 	@Test
+	@Verifies("members-converge")
 	void membersSeeEachOthersTagsAndTagChanges() {
 		form(3);
 		this.nodes.get(1).cluster().updateTags(Map.of("role", "web", "zone", "b"));
@@ -210,6 +212,7 @@ class ClusterTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("members-slow-application")
 	void aBlockedListenerDoesNotAffectProbes() {
 		form(3);
 		this.simulation.node(this.nodes.get(0).address()).stickBlocking(Duration.ofMinutes(1));

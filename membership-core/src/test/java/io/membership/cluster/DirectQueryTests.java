@@ -17,6 +17,7 @@ import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class DirectQueryTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@CsvSource({ "0.01, 100, 2000", "0.2, 100, 300", "0.2, 1024, 300", "0.01, 5000, 300", "0.01, 1048576, 5" })
+	@Verifies({ "delivery-ask", "delivery-at-most-once" })
 	void everyQueryIsAnsweredAndRunsOnceDespitePacketLoss(double loss, int size, int count) {
 		formEchoes(3);
 		this.world.loss(loss);
@@ -149,6 +151,7 @@ class DirectQueryTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("faults-ask")
 	void aQueryEndsSoonAfterItsMemberHasCrashed() {
 		form(3);
 		run(30);
@@ -195,6 +198,7 @@ class DirectQueryTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("delivery-at-most-once")
 	void aCallFailsInsteadOfRunningAgainAfterAnUnnoticedRestart() {
 		form(2);
 		List<ReceivedQuery> runs = new ArrayList<>();
@@ -207,6 +211,7 @@ class DirectQueryTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("delivery-at-most-once")
 	void aReplyFromAnotherMemberOrToAnEarlierRunDoesNotAnswerACall() {
 		form(2);
 		List<ReceivedQuery> runs = new ArrayList<>();

@@ -18,6 +18,7 @@ import io.membership.internal.wire.MessageCodec;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,6 +167,7 @@ class DisseminationTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies({ "members-converge", "faults-query", "faults-user-event" })
 	void gossipDeliversAnUpdateWhoseDirectCopyWasLost() {
 		form(10, (config) -> config, (gossip) -> gossip.withPushPull((each) -> each.withInterval(Duration.ZERO)));
 		this.simulation.network().cut(node(0).address(), node(4).address());

@@ -17,6 +17,7 @@ import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class EncryptionAttackTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 1", "1, 1", "1, 2", "2, 2", "2, 3", "3, 3" })
+	@Verifies("security-enabling-hides-key")
 	void anOutsiderNeitherReadsNorChangesKeysWhileEncryptionIsEnabled(int first, int second) {
 		formAtSteps(first, second);
 		int id = 0;
@@ -76,6 +78,7 @@ class EncryptionAttackTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("security-rotation")
 	void aMemberWithoutEncryptionDoesNotSendTheKeyThatItIsAskedToInstall() {
 		formAtSteps(0, 0);
 		assertThat(finish(node(0).cluster().keys().install(base64(OTHER))).errors()).isEqualTo(2);
@@ -90,6 +93,7 @@ class EncryptionAttackTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies({ "security-outsiders", "security-rotation" })
 	void aRotationRevealsNoKeyAndCannotBeUndoneByAReplay() {
 		formAtSteps(3, 3);
 		assertThat(finish(node(0).cluster().keys().rotate(base64(KEY))).complete()).isTrue();
@@ -101,6 +105,7 @@ class EncryptionAttackTests extends ClusterScenario {
 
 	/** The reason why the guide does not recommend a rotation for a leaked key. */
 	@Test
+	@Verifies("security-rotation")
 	void aHolderOfTheOldKeyCanReadTheNewOneDuringARotation() {
 		formAtSteps(3, 3);
 		this.nodes.forEach((node) -> node.memberlist().keyring().add(bytes(OTHER)));
@@ -110,6 +115,7 @@ class EncryptionAttackTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies({ "delivery-user-event", "security-replays" })
 	void aReplayIsDiscardedWithinARunButDeliveredAfterARedeployment() {
 		formAtSteps(3, 3);
 		answerWithName(node(1));

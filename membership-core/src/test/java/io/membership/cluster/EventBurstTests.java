@@ -16,6 +16,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,6 +169,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("faults-user-event")
 	void anEventFromTheOtherSideReachesAllMembersSoonAfterTheExchangeThatCarriesIt() {
 		form(12, (config) -> config
 			.withMemberlist((gossip) -> gossip.withPushPull((exchange) -> exchange.withInterval(Duration.ZERO))));
@@ -271,6 +273,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("delivery-user-event")
 	void eventsThatGossipMissedPermanentlyAreCounted() {
 		form(3);
 		this.simulation.network().partition(List.of(node(2).address()));
@@ -293,6 +296,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies({ "faults-user-event", "security-bounded-queues" })
 	void publishingIsRejectedWhenTooManyEventsAreQueued() {
 		form(2, (config) -> config.memberlist().name().equals("n0")
 				? config.withEvents((events) -> events.withQueueCapacity(100)) : config);
@@ -309,6 +313,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("shutdown-futures")
 	void aMemberThatLeavesSendsItsEventsFirst() {
 		form(3);
 		List<String> sent = burst(node(0), 1000);

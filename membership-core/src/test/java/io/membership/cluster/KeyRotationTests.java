@@ -15,6 +15,7 @@ import io.membership.cluster.keys.KeyRotation.Phase;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,6 +102,7 @@ class KeyRotationTests {
 
 	@ParameterizedTest
 	@EnumSource
+	@Verifies("security-no-downtime")
 	void aSilentMemberStopsTheRotationAndIsReportedAndNoMemberFlaps(Phase phase) {
 		List<SimulatedMember> five = form(5);
 		SimulatedMember silent = five.get(4);

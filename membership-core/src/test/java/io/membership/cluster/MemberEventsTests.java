@@ -4,6 +4,7 @@ import io.membership.MemberStatus;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static io.membership.MemberChange.FAILED;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MemberEventsTests extends ClusterScenario {
 
 	@Test
+	@Verifies("member-events-shutdown")
 	void aSlowShutdownIsReportedOnceWhenItBegins() {
 		form(3);
 		finish(node(1).cluster().announceLeave());
@@ -29,6 +31,7 @@ class MemberEventsTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("member-events-list")
 	void aRefutedLeaveIsReported() {
 		form(3);
 		inject(node(0), new SerfMessage.Leave(50, "n1", false));
@@ -63,6 +66,7 @@ class MemberEventsTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("member-events-restart")
 	void anUnnoticedRestartIsReportedAsAFailureAndAJoin() {
 		form(3, (config) -> config, MemberEventsTests::withoutExitWatch);
 		restartQuickly(node(1));
@@ -71,6 +75,7 @@ class MemberEventsTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("member-events-restart")
 	void aRestartAfterAnAnnouncedLeaveIsALeaveAndAJoin() {
 		form(3, (config) -> config, MemberEventsTests::withoutExitWatch);
 		finish(node(1).cluster().announceLeave());

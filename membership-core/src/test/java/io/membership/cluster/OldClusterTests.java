@@ -15,6 +15,7 @@ import io.membership.gossip.internal.diagnosis.EncryptionMonitor;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.PrivateFields;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ class OldClusterTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("security-key-warnings")
 	void membersReturnAfterTheyWereReapedAndTheKeyHasReachedItsUsageLimit() {
 		this.simulation.network().silent(node(1).address(), true);
 		node(1).crash();

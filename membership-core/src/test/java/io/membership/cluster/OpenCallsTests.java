@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OpenCallsTests extends ClusterScenario {
 
 	@Test
+	@Verifies("shutdown-futures")
 	void everyPendingCallCompletesWhenTheMemberIsShutDown() {
 		form(3);
 		Cluster cluster = node(0).cluster();

@@ -14,6 +14,7 @@ import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.PrivateFields;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,6 +37,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("delivery-query")
 	void acksShowWhichMembersWereReachedButDidNotAnswer() {
 		form(3);
 		Answers heard = new Answers();
@@ -126,6 +128,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("bound-listeners")
 	void queriesThatWaitForTheirTagFiltersAreLimitedToTheShareOfAListener() {
 		form(2);
 		answerWithName(node(1));
@@ -150,6 +153,7 @@ class QueryTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("delivery-query")
 	void aDuplicateQueryIsAnsweredOnce() {
 		form(2);
 		SerfMessage.Query query = query(node(1), 100, 7, 0, List.of());

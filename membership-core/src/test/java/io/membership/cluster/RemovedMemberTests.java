@@ -7,6 +7,7 @@ import io.membership.MemberStatus;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class RemovedMemberTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Verifies("members-merge")
 	void aPartitionHealsAfterTheOtherSideWasReapedOrRemoved(boolean removed) {
 		this.simulation.network().partition(List.of(node(2).address()));
 		run(60);

@@ -15,6 +15,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +51,7 @@ class AdversityTests {
 
 	@ParameterizedTest
 	@CsvSource({ "3, 1, 3", "3, 10, 5", "10, 5, 1", "20, 30, 2", "20, 120, 1" })
+	@Verifies("members-paused")
 	void aMemberThatWasPausedAccusesNoOtherMember(int size, int seconds, int times) {
 		List<SimulatedMember> members = this.cluster.form(size);
 		SimulatedMember sleeper = members.get(size - 1);

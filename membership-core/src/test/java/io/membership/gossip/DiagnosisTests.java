@@ -22,6 +22,7 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,7 @@ class DiagnosisTests {
 	}
 
 	@Test
+	@Verifies("security-keys-hidden")
 	void aKeyMismatchIsDetectedOnBothSidesAndNoKeyIsShown() {
 		SimulatedMember a = this.cluster.startMemberlist("a", key(1));
 		SimulatedMember b = this.cluster.startMemberlist("b",

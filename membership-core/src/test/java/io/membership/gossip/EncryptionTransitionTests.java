@@ -11,6 +11,7 @@ import io.membership.Keyring;
 import io.membership.MemberChange;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ class EncryptionTransitionTests {
 	private final SimulatedCluster cluster = Memberlists.cluster(31);
 
 	@Test
+	@Verifies("security-no-downtime")
 	void encryptionIsRolledOutOneMemberAtATimeWithoutLosingAny() {
 		List<SimulatedMember> members = new ArrayList<>(this.cluster.form(5));
 		AtomicInteger plaintext = new AtomicInteger();
@@ -75,6 +77,7 @@ class EncryptionTransitionTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
 	@Tag("ci")
+	@Verifies("security-no-downtime")
 	void aKeyIsChangedDespiteLossAndPausesWithoutFlapping(long seed) {
 		SimulatedCluster cluster = Memberlists.cluster(seed,
 				(config) -> config.withEncryption((encryption) -> encryption.withKeyring(Keyring.of(List.of(OLD)))));

@@ -26,6 +26,7 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.PrivateFields;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ class HostileTrafficTests {
 	}
 
 	@Test
+	@Verifies("security-bounded-queues")
 	void aFloodOfForgedMembersIsStoppedAtTheLimit() {
 		int limit = 1000;
 		SimulatedMember a = this.cluster.startMemberlist("a",
@@ -114,6 +116,7 @@ class HostileTrafficTests {
 	}
 
 	@Test
+	@Verifies("security-bounded-queues")
 	void anIndirectPingWithAnOverlongNameIsDropped() {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
@@ -129,6 +132,7 @@ class HostileTrafficTests {
 	}
 
 	@Test
+	@Verifies("security-bounded-queues")
 	void anIndirectPingWithAnOverlongAddressIsDroppedEvenWithoutAPort() {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
@@ -152,6 +156,7 @@ class HostileTrafficTests {
 	}
 
 	@Test
+	@Verifies("bound-indirect-pings")
 	void aReplayedIndirectPingIsServedOnlyUpToALimitInEachProbeTimeout() {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer evil = new ScriptedPeer(this.cluster, "evil");
@@ -213,6 +218,7 @@ class HostileTrafficTests {
 	}
 
 	@Test
+	@Verifies("security-untrusted-text")
 	void aHostileNameIsOneLineInTheLog() {
 		RecordedLog log = new RecordedLog("io.membership", Level.TRACE);
 		try (log) {
@@ -235,6 +241,7 @@ class HostileTrafficTests {
 	}
 
 	@Test
+	@Verifies("security-replays")
 	void replayedPacketsNeitherReviveNorEvictAMember() {
 		List<SimulatedMember> members = this.cluster.form(6);
 		Set<String> seen = new HashSet<>();

@@ -12,6 +12,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,6 +34,7 @@ class MiddleboxTests {
 
 	@ParameterizedTest
 	@EnumSource(Outage.class)
+	@Verifies("members-confirmed-failure")
 	void anOutageShorterThanTheMinimumSuspicionTimeoutCausesNoFailure(Outage outage) {
 		for (int millis : List.of(200, 2000, 3000, 3900, 3900, 3900)) {
 			this.cluster.advance(Duration.ofSeconds(10));

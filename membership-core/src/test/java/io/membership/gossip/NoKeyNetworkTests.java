@@ -11,6 +11,7 @@ import io.membership.testing.JavaCommand;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.RequiresVirtualNetwork;
 import io.membership.testing.TestProcess;
+import io.membership.testing.Verifies;
 import io.membership.testing.VirtualHost;
 import io.membership.testing.VirtualNetwork;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ class NoKeyNetworkTests {
 
 	@ParameterizedTest
 	@CsvSource({ "default, connection refused", "opt-out, EventMemberJoin: java" })
+	@Verifies("security-loopback")
 	void anAgentOnAnotherHostCanJoinOnlyAfterAnOptOut(String settings, String outcome) {
 		try (VirtualNetwork network = new VirtualNetwork()) {
 			VirtualHost ours = network.addHost("java").connect("eth0", "lan", "10.1.0.1/24");

@@ -16,6 +16,7 @@ import io.membership.Keyring;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,7 @@ class NoKeyTests {
 	private final List<InetSocketAddress> requestedAddresses = new ArrayList<>();
 
 	@Test
+	@Verifies("encryption-no-key")
 	void withNothingSetAMemberBindsToLoopbackAndSaysWhyInOneLine() throws IOException {
 		try (Memberlist member = create(CONFIG)) {
 			member.start();
@@ -83,6 +85,7 @@ class NoKeyTests {
 	}
 
 	@Test
+	@Verifies({ "encryption-no-key", "security-loopback" })
 	void aSettingBeyondLoopbackFailsBeforeTheMemberBindsAndNamesBothWaysOut() {
 		settingsBeyondLoopback().forEach((setting) -> assertThatExceptionOfType(ConfigException.class)
 			.isThrownBy(() -> startWithoutSockets(setting.getPayload().apply(CONFIG)))

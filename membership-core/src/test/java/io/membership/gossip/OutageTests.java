@@ -8,6 +8,7 @@ import io.membership.MemberChange;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -66,6 +67,7 @@ class OutageTests {
 	@ParameterizedTest
 	@CsvSource({ "3, 22", "5, 22", "10, 22", "30, 4" })
 	@Tag("ci")
+	@Verifies("members-partition")
 	void aPartitionOfAnyLengthFailsNoMemberOnTheObserversSide(int size, int runs) {
 		for (int run = 0; run < runs; run++) {
 			Duration length = Duration.ofMillis(4000 + 21_000L * run / runs);

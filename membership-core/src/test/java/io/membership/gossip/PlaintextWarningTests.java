@@ -11,6 +11,7 @@ import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,7 @@ class PlaintextWarningTests {
 	private final RecordedLog log = new RecordedLog(GossipCore.class.getName(), Level.INFO);
 
 	@Test
+	@Verifies("security-plaintext-warning")
 	void anExternallyReachablePortCausesAWarningEvenIfOnlyLoopbackIsAdvertised() throws IOException {
 		assertThat(warnings(null, (config) -> config.withEncryption((encryption) -> encryption.withRequired(false))))
 			.singleElement()

@@ -21,6 +21,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +94,7 @@ class SeedEvidenceTests {
 	}
 
 	@Test
+	@Verifies("startup-refusal")
 	void anotherApplicationAtAStaleAddressBlocksNoColdStart() {
 		InetSocketAddress stale = established("billing", WRONG).address();
 		InetSocketAddress own = unusedAddress();
@@ -161,6 +163,7 @@ class SeedEvidenceTests {
 	}
 
 	@Test
+	@Verifies("startup-missing-answers")
 	void aFailingSourceMeansWaitingUntilItAnswers() {
 		SimulatedMember old = established("orders", RIGHT);
 		AtomicBoolean down = new AtomicBoolean(true);
@@ -216,6 +219,7 @@ class SeedEvidenceTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Verifies("startup-missing-answers")
 	void aPausedSeedIsAwaited(boolean staysListed) {
 		SimulatedMember old = established("orders", RIGHT);
 		old.pause(Duration.ofSeconds(40));
@@ -257,6 +261,7 @@ class SeedEvidenceTests {
 	}
 
 	@Test
+	@Verifies("startup-missing-answers")
 	void aSeedThatAnswersOnlyByUdpFailsTheStartAfterAMinute() {
 		SimulatedMember old = established("orders", RIGHT);
 		this.cluster.simulation().network().inbound(old.address(), LinkConditions.GOOD.withStreamsBlocked());

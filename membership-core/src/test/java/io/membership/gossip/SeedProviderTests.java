@@ -22,6 +22,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -106,6 +107,7 @@ class SeedProviderTests {
 	}
 
 	@Test
+	@Verifies("members-silent-seeds")
 	void aProviderThatThrowsDoesNotAffectConfiguredSeeds() {
 		for (SeedProvider failing : List.<SeedProvider>of(() -> {
 			throw new IOException("no answer");

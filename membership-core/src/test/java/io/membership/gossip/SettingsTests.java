@@ -12,6 +12,7 @@ import io.membership.ProtocolVersions;
 import io.membership.gossip.internal.config.DefaultMemberlistConfig;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,6 +99,7 @@ class SettingsTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 15, 17, 23, 25, 31, 33 })
+	@Verifies("security-missing-key")
 	void aKeyThatAesCannotUseIsRefusedInsteadOfLeavingTheRingEmpty(int length) {
 		assertThatIllegalArgumentException().isThrownBy(() -> Keyring.of(List.of(new byte[length])))
 			.withMessageContaining("16, 24 or 32");

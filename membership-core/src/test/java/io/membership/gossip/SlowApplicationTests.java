@@ -17,6 +17,7 @@ import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ class SlowApplicationTests {
 	private final SimulatedCluster cluster = Memberlists.cluster(37);
 
 	@Test
+	@Verifies("members-slow-application")
 	void anApplicationThatBlocksForAMinuteCausesNoMemberToFail() {
 		List<SimulatedMember> members = this.cluster.form(8);
 		this.cluster.advance(Duration.ofSeconds(1));
@@ -98,6 +100,7 @@ class SlowApplicationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "exception", "assertion", "linkage", "stack" })
+	@Verifies("listener-exceptions")
 	void theMemberSurvivesAnyExceptionFromTheApplication(String kind) {
 		Delegates throwing = Delegates.none()
 			.withEvents((event) -> fail(kind))

@@ -25,6 +25,7 @@ import io.membership.internal.wire.MessageType;
 import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -226,6 +227,7 @@ public class TrafficTests {
 	}
 
 	@Test
+	@Verifies("security-outsiders")
 	void anOutsiderWithItsOwnKeyIsCountedAndNeitherSideGainsAMember() {
 		this.a.memberlist().keyring().add(new byte[32]);
 		SimulatedMember outsider = this.cluster.startMemberlist("outsider",

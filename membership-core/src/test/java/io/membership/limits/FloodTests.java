@@ -30,6 +30,7 @@ import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.wire.CodecSettings;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.StreamCodec;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +90,7 @@ class FloodTests {
 	 * the answer.
 	 */
 	@Test
+	@Verifies("security-bounded-queues")
 	void aFloodOfStatesHarmsNeitherTheMemberNorItsPeers() throws IOException {
 		try (SmallProcess poor = new SmallProcess(this.folder, "poor", "");
 				Cluster first = start("first", "", poor);
@@ -121,6 +123,7 @@ class FloodTests {
 
 	@ParameterizedTest
 	@CsvSource({ "UDP_WITH_KEY, GARBAGE", "TCP_WITH_KEY, START_OF_AN_EXCHANGE", "TLS, RECORDING" })
+	@Verifies("security-outsider-memory")
 	void connectionsWithoutAKeyOrACertificateDoNotFillTheHeap(ProtectedSetup setup, ConnectionFlood.Content content)
 			throws IOException {
 		List<byte[]> inputs = content.inputs(setup);
@@ -153,6 +156,7 @@ class FloodTests {
 	}
 
 	@Test
+	@Verifies("bound-link-greeting")
 	void partialLargeFramesDoNotStopCallsAndGarbageKeepsNoConnectionOpen() throws IOException {
 		ProtectedSetup setup = ProtectedSetup.TCP_WITH_KEY;
 		List<Socket> sockets = new ArrayList<>();
@@ -182,6 +186,7 @@ class FloodTests {
 	}
 
 	@Test
+	@Verifies("bound-link-greeting")
 	void unfinishedFramesBehindARecordedGreetingDoNotStopCalls() throws IOException {
 		ProtectedSetup setup = ProtectedSetup.TCP_WITH_KEY;
 		List<Socket> sockets = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.membership.internal.netty;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +38,7 @@ class HandshakeLimiterTests {
 	}
 
 	@Test
+	@Verifies("bound-handshakes")
 	void newHandshakesShareHalfOfThePermitsAndEachTakesAMinimum() {
 		this.node.onLoop(() -> {
 			for (int i = 0; i < PERMITS / 2 / HandshakeLimiter.MIN_PERMITS_PER_HANDSHAKE; i++) {
@@ -47,6 +49,7 @@ class HandshakeLimiterTests {
 	}
 
 	@Test
+	@Verifies("bound-handshakes")
 	void onlyOneHandshakeAtATimeMayExceedThePermits() {
 		this.node.onLoop(() -> {
 			assertThat(this.limiter.tryAcquire(this.first, 1024)).isTrue();
@@ -62,6 +65,7 @@ class HandshakeLimiterTests {
 	}
 
 	@Test
+	@Verifies("bound-handshakes")
 	void releasedPermitsResumeOnlyTheHandshakesThatStillWait() {
 		Handshake closed = new Handshake();
 		this.node.onLoop(() -> {
@@ -81,6 +85,7 @@ class HandshakeLimiterTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("bound-handshakes")
 	void aStallThatEndsInTimeClosesNoHandshake() {
 		HandshakeLimiter stalled = new HandshakeLimiter((LoopRuntime) this.node.transport.runtime(), Runnable::run,
 				PERMITS);

@@ -19,6 +19,7 @@ import io.membership.PacketProtocol;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.testing.Eventually;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,7 @@ class HostileStreamTests extends AllSockets {
 
 	@EnabledIf("io.membership.testing.Ports#hasSeveralLoopbackAddresses")
 	@Test
+	@Verifies({ "security-bounded-queues", "bound-streams" })
 	void theTotalNumberOfStreamsIsLimitedAcrossAllAddresses() throws IOException {
 		TestNode node = new TestNode(this.factory, options(TestNode.TIMEOUT, 3, 2, MEBIBYTE)).start();
 		openFrom("127.0.0.2", node);

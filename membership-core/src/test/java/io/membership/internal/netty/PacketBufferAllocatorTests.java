@@ -3,6 +3,7 @@ package io.membership.internal.netty;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.testing.Verifies;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.RecvByteBufAllocator.ExtendedHandle;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -17,6 +18,7 @@ class PacketBufferAllocatorTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 8192", "100, 8192", "8192, 512", "65507, 65" })
+	@Verifies("bound-datagrams")
 	void aReadPassOfASocketThatNeverRunsEmptyIsBoundedInPacketsAndBytes(int packetBytes, int expectedPackets) {
 		ExtendedHandle pass = (ExtendedHandle) new PacketBufferAllocator().newHandle();
 		pass.reset(new EmbeddedChannel().config());
@@ -31,6 +33,7 @@ class PacketBufferAllocatorTests {
 	}
 
 	@Test
+	@Verifies("bound-datagrams")
 	void aFullRegionIsFreedWhenItsPacketsHaveBeenDelivered() {
 		ExtendedHandle pass = (ExtendedHandle) new PacketBufferAllocator().newHandle();
 		List<ByteBuf> packets = new ArrayList<>();

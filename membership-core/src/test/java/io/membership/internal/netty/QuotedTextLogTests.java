@@ -29,6 +29,7 @@ import io.membership.internal.spi.InternalCluster;
 import io.membership.testing.Eventually;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.TestCertificates;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,7 @@ class QuotedTextLogTests {
 	private final RecordedLog log = new RecordedLog("io.membership");
 
 	@Test
+	@Verifies("security-untrusted-text")
 	void theServerNameOfAClientIsLoggedEscaped() throws Exception {
 		TestNode member = startNode();
 		try (Socket socket = member.connect()) {

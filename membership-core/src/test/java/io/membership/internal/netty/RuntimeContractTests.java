@@ -40,6 +40,7 @@ import io.membership.simulation.Simulation;
 import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Ports;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -163,6 +164,7 @@ class RuntimeContractTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "task", "timer", "blocking task", "callback" })
+	@Verifies("listener-exceptions")
 	void anyOtherExceptionStopsTheMemberAndIsReported(String source) throws IOException {
 		InternalCluster cluster = createCluster(this::bind);
 		CompletableFuture<Throwable> reported = new CompletableFuture<>();
@@ -204,6 +206,7 @@ class RuntimeContractTests {
 	}
 
 	@Test
+	@Verifies("shutdown-futures")
 	void aShutdownCompletesEveryFutureAndLogsTheUnsentEvents() throws IOException {
 		InternalCluster cluster = createCluster(this::bind);
 		InternalCluster peer = createCluster(this::bind);

@@ -8,6 +8,7 @@ import io.membership.PacketProtocol;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.runtime.stream.ByteBudget;
 import io.membership.testing.PrivateFields;
+import io.membership.testing.Verifies;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -54,6 +55,7 @@ class SendBudgetTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-packet-responses")
 	void packetsReturnTheirSharesWhenTheyAreDisplacedOrTheirConnectionTimesOut() {
 		this.node.onLoop(() -> {
 			send(3);
@@ -65,6 +67,7 @@ class SendBudgetTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-packet-responses")
 	void packetsReturnTheirSharesWhenTheirConnectionIsRejected() {
 		connect();
 		this.node.onLoop(() -> {
@@ -82,6 +85,7 @@ class SendBudgetTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-packet-responses")
 	void aPacketThatCannotBeWrittenReturnsItsShare() {
 		connect();
 		this.node.onLoop(() -> {
@@ -121,6 +125,7 @@ class SendBudgetTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-packet-responses")
 	void theLeastRecentlyUsedConnectionIsEvictedWithItsPackets() {
 		this.node.onLoop(() -> {
 			// These never connect.

@@ -24,6 +24,7 @@ import io.membership.internal.runtime.stream.Permit;
 import io.membership.internal.runtime.stream.StreamEngine;
 import io.membership.testing.Eventually;
 import io.membership.testing.PrivateFields;
+import io.membership.testing.Verifies;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -66,6 +67,7 @@ class StreamBudgetTests extends AllSockets {
 
 	@ParameterizedTest
 	@EnumSource
+	@Verifies("bound-frames")
 	void anIncompleteRequestReturnsItsBytesWhenItsStreamEnds(Ending ending) throws IOException {
 		start(PacketProtocol.UDP);
 		Socket peer = this.transport.send(Arrays.copyOf(FRAME, 10));
@@ -99,6 +101,7 @@ class StreamBudgetTests extends AllSockets {
 
 	@ParameterizedTest
 	@EnumSource
+	@Verifies("bound-frames")
 	void aReplyReturnsItsBytesWhenItsStreamEnds(Ending ending) throws IOException {
 		start(PacketProtocol.UDP);
 		Socket peer = this.transport.send(FRAME);
@@ -135,6 +138,7 @@ class StreamBudgetTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-frames")
 	void aReplyOverTheBudgetIsNotSent() throws IOException {
 		start(PacketProtocol.UDP);
 		Socket peer = this.transport.send(FRAME);
@@ -146,6 +150,7 @@ class StreamBudgetTests extends AllSockets {
 
 	@ParameterizedTest
 	@EnumSource(mode = Mode.EXCLUDE, names = "TIMEOUT")
+	@Verifies("bound-persistent-connections")
 	void aStreamThatIsKeptOpenHoldsOnlyAPersistentPermitUntilItEnds(Ending ending) throws IOException {
 		start(PacketProtocol.UDP);
 		Socket peer = this.transport.send(FRAME);
@@ -159,6 +164,7 @@ class StreamBudgetTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-persistent-connections")
 	void persistentConnectionsAreLimitedPerAddressAndInTotal() throws IOException {
 		start(PacketProtocol.TCP);
 		assertThat(takePersistentPermits(TestNode.LOOPBACK.getAddress())).isEqualTo(1024);
@@ -177,6 +183,7 @@ class StreamBudgetTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-persistent-connections")
 	void packetsWithoutTheKeyLeaveTheirConnectionThePermitAndTheDeadlineOfAStream() throws IOException {
 		start(PacketProtocol.TCP);
 		this.node.acceptsKey = false;
@@ -188,6 +195,7 @@ class StreamBudgetTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-persistent-connections")
 	void anIdleConnectionForPacketsReturnsItsPermit() throws IOException {
 		start(PacketProtocol.TCP);
 		openPacketConnection();
@@ -201,6 +209,7 @@ class StreamBudgetTests extends AllSockets {
 
 	@ParameterizedTest
 	@EnumSource
+	@Verifies("bound-partial-packets")
 	void anIncompletePacketReturnsItsBytesWhenItsConnectionEnds(Ending ending) throws IOException {
 		start(PacketProtocol.TCP);
 		Socket peer = openPacketConnection();
@@ -223,6 +232,7 @@ class StreamBudgetTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-partial-packets")
 	void aPacketThatIsLongerThanItsReservationIsRefusedAtItsHeader() throws IOException {
 		start(PacketProtocol.TCP);
 		openPacketConnection();
@@ -233,6 +243,7 @@ class StreamBudgetTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-acknowledgments")
 	void anAcknowledgmentThatWasSentMakesRoomForTheNext() throws IOException {
 		start(PacketProtocol.TCP);
 		Socket peer = openPacketConnection();
@@ -241,6 +252,7 @@ class StreamBudgetTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-frames")
 	void anIncompleteReplyReturnsItsBytesWhenItsStreamEnds() throws IOException {
 		start(PacketProtocol.UDP);
 		TestNode seed = new TestNode(this.factory).start();
@@ -251,6 +263,7 @@ class StreamBudgetTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-replies")
 	void onlyOneReplyIsReadEvenIfTheStreamStaysOpen() throws IOException {
 		start(PacketProtocol.UDP);
 		TestNode seed = new TestNode(this.factory).start();

@@ -27,6 +27,7 @@ import io.membership.internal.runtime.TransportOptions;
 import io.membership.testing.Eventually;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.TestCertificates;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -180,6 +181,7 @@ class StreamTlsTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies({ "tls-untrusted", "security-tls" })
 	void aClientWithoutACertificateIsRefused() throws IOException {
 		TestNode member = node(TestTls.engines(TestCertificates.MEMBER));
 		TestNode anonymous = node(TestTls.enginesWithoutCertificate());

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.testing.PrivateFields;
+import io.membership.testing.Verifies;
 import io.netty.channel.embedded.EmbeddedChannel;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,6 +16,7 @@ class TimerQueueTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 1024", "1000, 2000" })
+	@Verifies("bound-timers")
 	void canceledTimersArePurgedWhenTheQueueHasDoubled(int active, int limit) {
 		TimerQueue timers = new TimerQueue(new EmbeddedChannel().eventLoop(), new ErrorBoundary());
 		Collection<?> queue = (Collection<?>) PrivateFields.get(timers, "timers");

@@ -24,6 +24,7 @@ import io.membership.internal.runtime.TransportOptions;
 import io.membership.testing.Eventually;
 import io.membership.testing.ShiftedClock;
 import io.membership.testing.TestCertificates;
+import io.membership.testing.Verifies;
 import io.netty.channel.ServerChannel;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
@@ -50,6 +51,7 @@ class TlsAdmissionTests {
 	}
 
 	@Test
+	@Verifies("security-tls")
 	void aPeerWithARefusedCertificateNeitherSendsNorReceivesPackets() throws IOException {
 		TestNode member = node(new Engines());
 		TestNode refused = node(TestTls.engines(TestCertificates.OTHER_AUTHORITY));
@@ -61,6 +63,7 @@ class TlsAdmissionTests {
 	}
 
 	@Test
+	@Verifies("security-tls")
 	void aMemberWithTlsHasNoUdpSocket() throws IOException {
 		NettyTransport transport = (NettyTransport) node(new Engines()).transport;
 		assertThat(transport.boundSockets()).singleElement().isInstanceOf(ServerChannel.class);
@@ -86,6 +89,7 @@ class TlsAdmissionTests {
 	}
 
 	@Test
+	@Verifies({ "tls-expired", "security-certificate-expiry" })
 	void anExpiredCertificateStopsWorkingOnOpenAndResumedConnections() throws IOException {
 		Engines engines = new Engines();
 		TestNode member = node(engines);
@@ -105,6 +109,7 @@ class TlsAdmissionTests {
 	}
 
 	@Test
+	@Verifies("security-certificate-expiry")
 	void aSilentPeerWithAnExpiredCertificateIsRefusedAtTheEndOfItsHandshake() throws IOException {
 		Engines engines = new Engines();
 		TestNode member = node(engines, Duration.ofHours(1));
@@ -120,6 +125,7 @@ class TlsAdmissionTests {
 	}
 
 	@Test
+	@Verifies("security-certificate-expiry")
 	void anIdleConnectionIsClosedWhenThePeersCertificateExpires() throws IOException {
 		Engines engines = new Engines();
 		TestNode member = node(engines, Duration.ofSeconds(1));
@@ -133,6 +139,7 @@ class TlsAdmissionTests {
 	}
 
 	@Test
+	@Verifies({ "tls-expired", "security-certificate-expiry" })
 	void aCertificateStopsWorkingWhenItsAuthorityIsRemoved() throws IOException {
 		Engines engines = new Engines();
 		TestNode member = node(engines, Duration.ofSeconds(1));
@@ -157,6 +164,7 @@ class TlsAdmissionTests {
 	}
 
 	@Test
+	@Verifies({ "tls-renewed", "security-ca-replacement" })
 	void aReloadClosesAnIdleConnectionWithoutTheResetThatSignalsAnExit() throws IOException {
 		Engines engines = new Engines();
 		TestNode member = node(engines, Duration.ofSeconds(1));
@@ -171,6 +179,7 @@ class TlsAdmissionTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("tls-expired")
 	void aReloadClosesAConnectionWithinAMinuteHoweverLongTheStreamTimeoutIs() throws IOException {
 		Engines engines = new Engines();
 		TestNode member = node(engines, Duration.ofHours(1));
@@ -183,6 +192,7 @@ class TlsAdmissionTests {
 	}
 
 	@Test
+	@Verifies("tls-renewed")
 	void aRenewalClosesAConnectionBeforeThePeerWouldRefuseTheOldCertificate() throws IOException {
 		Engines engines = new Engines();
 		engines.expiry = Instant.now().plus(Duration.ofDays(1));

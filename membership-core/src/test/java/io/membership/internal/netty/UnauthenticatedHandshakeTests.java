@@ -29,6 +29,7 @@ import io.membership.internal.runtime.TransportOptions;
 import io.membership.testing.PrivateFields;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.TestCertificates;
+import io.membership.testing.Verifies;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
@@ -69,6 +70,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-handshake-buffers")
 	void aConnectionIsNotReadWhileItsHandshakeTaskWaits() throws IOException {
 		this.transport.holdTasks();
 		try (SocketChannel peer = SocketChannel.open(this.member.address())) {
@@ -90,6 +92,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-handshake-buffers")
 	void waitingInputBeyondItsBudgetIsRefused() throws IOException {
 		this.transport.close();
 		this.member = new TestNode(this.transport, options(3000)).start();
@@ -103,6 +106,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-tls-engine")
 	void aHandshakeThatIsPaddedWithAlertsIsClosedAtItsByteLimit() throws IOException {
 		this.transport.send(HostileInput.concat(HostileInput.clientHello("TLSv1.2"),
 				HostileInput.warningAlerts(2_000_000), new byte[] { 22, 3, 3, 1, 0 }));
@@ -112,6 +116,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-tls-engine")
 	void theByteLimitAlsoAppliesToAServer() throws IOException {
 		try (ServerSocket seed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Outcome outcome = this.member.exchange((InetSocketAddress) seed.getLocalSocketAddress(),
@@ -126,6 +131,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-tls-engine")
 	void aClientThatRepeatsItsHelloIsClosedAtTheOutputLimit() throws IOException {
 		byte[] hellos = HostileInput.repeat(HostileInput.helloWithoutKeyShare(), 500);
 		assertThat(hellos).hasSizeLessThan(TlsHandshakeHandler.MAX_HANDSHAKE_BYTES);
@@ -140,6 +146,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "16384, more than one HelloRetryRequest", "7, the TLS handshake writes more than" })
+	@Verifies("bound-tls-engine")
 	void aSeedThatRepeatsItsRetryRequestIsClosed(int recordBytes, String problem) throws Exception {
 		try (ServerSocket seed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Outcome outcome = this.member.exchange((InetSocketAddress) seed.getLocalSocketAddress(),
@@ -160,6 +167,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 4, 7 })
+	@Verifies("bound-tls-engine")
 	void aRepeatedRetryRequestIsNoticedIfItsMarkerSpansTwoReads(int markerBytesInFirstRead) throws Exception {
 		try (ServerSocket seed = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Outcome outcome = this.member.exchange((InetSocketAddress) seed.getLocalSocketAddress(),
@@ -186,6 +194,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Verifies("bound-handshake-buffers")
 	void anUnsentRecordIsChargedUntilItIsSentOrItsConnectionEnds(boolean sent) throws IOException {
 		Socket peer = this.transport.send(new byte[0]);
 		FullSocket socket = fillInboundSocket();
@@ -203,6 +212,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-handshake-buffers")
 	void unsentRecordsBeyondTheirBudgetAreRefused() throws IOException {
 		this.transport.close();
 		this.member = new TestNode(this.transport, options(3000)).start();
@@ -215,6 +225,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 
 	/** Netty would wait for three seconds, and then log a warning. */
 	@Test
+	@Verifies("security-canceled-handshake")
 	void closingAHandshakeDoesNotWaitForAPeerThatDoesNotRead() throws IOException {
 		this.transport.send(new byte[0]);
 		fillInboundSocket();
@@ -240,6 +251,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-handshakes")
 	void anAuthenticatedConnectionHoldsNoPermitAndNoBuffer() throws IOException {
 		TestNode peer = new TestNode(this.factory, options(1 << 20)).start();
 		peer.send(this.member.address(), new byte[1]);
@@ -251,6 +263,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-handshakes")
 	void theResponsesOfSeedsWaitForOutboundPermits() throws IOException {
 		byte[] alerts = HostileInput.warningAlerts(StreamTls.OUTBOUND_HANDSHAKE_PERMITS / 2 + 7);
 		try (ServerSocket seed = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
@@ -269,6 +282,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-handshakes")
 	void recordsThatExpandWaitOutsideTheEngines() throws IOException {
 		this.transport.holdTasks();
 		byte[] record = HostileInput.helloWithEmptyMessages();
@@ -286,6 +300,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-handshakes")
 	void anAbandonedHandshakeKeepsItsPermitsUntilItsTaskHasRun() throws IOException {
 		abandonHandshake();
 		assertThat(this.transport.handshakePermits()).isEqualTo(HandshakeLimiter.MIN_PERMITS_PER_HANDSHAKE);
@@ -294,6 +309,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("security-canceled-handshake")
 	void anAbandonedHandshakeCausesNoWarningFromNetty() throws IOException {
 		try (RecordedLog log = new RecordedLog("io.netty", Level.WARN)) {
 			abandonHandshake();
@@ -315,6 +331,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("security-canceled-handshake")
 	void aClientThatCancelsAfterTheServerHelloIsClosedAndNotReportedAsUntrusted() throws IOException {
 		cancelAfterServerHello(TestTls.engines(TestCertificates.RENEWED).create(this.member.address()));
 		this.member.onLoop(() -> assertThat(this.member.drops).isEmpty());
@@ -322,6 +339,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 
 	/** The member's session has a certificate before the client has proved anything. */
 	@Test
+	@Verifies("security-canceled-handshake")
 	void aClientThatCancelsAResumptionIsNotAuthenticated() throws IOException {
 		TlsEngines engines = TestTls.engines(TestCertificates.RENEWED);
 		TestNode client = new TestNode(this.factory, TestTls.options(engines, PacketProtocol.TCP)).start();
@@ -332,6 +350,7 @@ class UnauthenticatedHandshakeTests extends AllSockets {
 
 	@Test
 	@Tag("ci")
+	@Verifies("bound-handshakes")
 	void handshakesThatFallSilentAreClosedWhenOthersNeedTheirPermits() throws IOException {
 		byte[] hello = HostileInput.helloWithManyAuthorities();
 		for (int sent = 0; sent < StreamTls.INBOUND_HANDSHAKE_PERMITS / 2; sent += hello.length) {

@@ -42,6 +42,7 @@ import io.membership.internal.wire.StreamCodec;
 import io.membership.internal.wire.WireDrop;
 import io.membership.testing.Eventually;
 import io.membership.testing.PrivateFields;
+import io.membership.testing.Verifies;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -84,6 +85,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-frames")
 	void aRequestKeepsItsBytesAfterAResetUntilItIsDecoded() throws IOException {
 		start(PacketProtocol.UDP);
 		this.transport.holdTasks();
@@ -98,6 +100,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-streams")
 	void aReplayedRequestCountsAsAStreamAfterAResetUntilItIsAnswered() throws IOException {
 		start(PacketProtocol.UDP);
 		this.transport.holdTasks();
@@ -113,6 +116,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-requests")
 	void theStateForAReplayedRequestCountsAgainstTheBudgetUntilItIsEncoded() throws IOException {
 		start(PacketProtocol.UDP);
 		this.transport.holdTasks();
@@ -126,6 +130,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-requests")
 	void aStateThatCannotBeEncodedReturnsItsBytesAndThoseOfItsRequest() throws IOException {
 		// Encryption takes it beyond the largest frame.
 		this.stateBytes = 20 << 20;
@@ -135,6 +140,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-streams")
 	void everyKindOfRequestReturnsItsPermitAndItsBytes() throws IOException {
 		start(UnaryOperator.identity());
 		for (Message request : List.of(new Message.Ping(1, "member", null, 0, ""),
@@ -156,6 +162,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-requests")
 	void aDecodedRequestOfAnyKindIsDroppedIfItExceedsTheBudget() throws IOException {
 		start(UnaryOperator.identity());
 		long taken = requestMemory().limit() - 99;
@@ -185,6 +192,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-streams")
 	void streamsAreLimitedByDefaultAndTheirBytesAndCopiesByAFifthOfTheMemory() throws IOException {
 		start((config) -> config.withLimits((limits) -> limits.withMemory(4_500_000)));
 		assertThat((TransportOptions) PrivateFields.get(this.transport, "options"))
@@ -197,6 +205,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-decoding")
 	void twoRequestsAreDecodedAtATime() throws IOException {
 		start(PacketProtocol.UDP);
 		this.transport.holdTasks();
@@ -210,6 +219,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-decoding")
 	void fourRepliesAreDecodedAtATime() throws IOException {
 		this.transport = new InspectedTransport(this.factory, this.sockets);
 		TestNode node = new TestNode(this.transport).start();
@@ -231,6 +241,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-frames")
 	void theReplyOfASeedKeepsItsBytesUntilItIsDecoded() throws IOException {
 		start(PacketProtocol.UDP);
 		List<TransportHandler.FrameReply> replies = new CopyOnWriteArrayList<>();
@@ -256,6 +267,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-partial-packets")
 	void aBurstOfPacketsLeavesNoLargerBufferThanIsReserved() throws IOException {
 		start(PacketProtocol.TCP);
 		this.transport.send(new byte[0]);
@@ -268,6 +280,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-partial-packets")
 	void anIncompleteFirstFrameIsReservedOrDiscardedImmediately() throws IOException {
 		start(PacketProtocol.TCP);
 		this.transport.holdTasks();
@@ -304,6 +317,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 
 	@Test
 	@Tag("ci")
+	@Verifies("bound-timers")
 	void theTimersOfClosedConnectionsDoNotAccumulate() throws IOException {
 		start(PacketProtocol.TCP);
 		for (int i = 0; i < 1500; i++) {
@@ -315,6 +329,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-acknowledgments")
 	void oneAcknowledgmentIsQueuedForAPeerThatDoesNotRead() throws IOException {
 		start(PacketProtocol.TCP);
 		this.transport.send(new byte[0]);
@@ -334,6 +349,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-packet-responses")
 	void unsentPacketsShareOneBudgetButLeaveRoomForAPeerWithoutABacklog() throws IOException {
 		TransportOptions options = new TransportOptions(TestNode.LOOPBACK, TestNode.TIMEOUT, 1000, 10, 10,
 				10 * (1 + PacketConnection.PACKET_OVERHEAD_BYTES), 65536, null, PacketProtocol.TCP);
@@ -353,6 +369,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-packet-tasks")
 	void packetsAreDroppedWhileTheTasksOfEarlierOnesPileUp() throws IOException {
 		this.transport = new InspectedTransport(this.factory, this.sockets);
 		TestNode node = new TestNode(this.transport, TestTls.options(null, PacketProtocol.TCP)).start();
@@ -370,6 +387,7 @@ class UnauthenticatedStreamTests extends AllSockets {
 	}
 
 	@Test
+	@Verifies("bound-link-frames")
 	void aLinkSurvivesTheTasksOfPacketsButNotManyMore() throws IOException {
 		this.transport = new InspectedTransport(this.factory, this.sockets);
 		TestNode node = new TestNode(this.transport, TestTls.options(null, PacketProtocol.UDP)).start();

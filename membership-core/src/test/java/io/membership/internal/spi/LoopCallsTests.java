@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 import io.membership.testing.Eventually;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,6 +30,7 @@ class LoopCallsTests {
 	private final LoopCalls calls = new LoopCalls("not running");
 
 	@Test
+	@Verifies({ "members-slow-application", "blocking-callbacks" })
 	void theWorkRunsOnTheLoopAndTheFutureIsCompletedOnTheExecutor() {
 		open();
 		CompletableFuture<String> future = this.calls.call((result) -> result.complete("done"));

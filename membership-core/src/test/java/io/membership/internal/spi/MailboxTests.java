@@ -19,6 +19,7 @@ import ch.qos.logback.classic.Level;
 import io.membership.internal.spi.Mailbox.Limits;
 import io.membership.testing.Eventually;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,7 @@ class MailboxTests {
 	private final Mailbox<Event> mailbox = mailbox(new Limits(3, 10));
 
 	@Test
+	@Verifies("member-events-order")
 	void eventsAreDeliveredInOrderOnTheExecutor() {
 		put("x");
 		put("k", 0, 1);
@@ -133,6 +135,7 @@ class MailboxTests {
 	}
 
 	@Test
+	@Verifies("shutdown-futures")
 	void closingLogsTheEventsThatWereNotDelivered() {
 		put("k", 0, 1);
 		put("k", 1, 2);
@@ -174,6 +177,7 @@ class MailboxTests {
 	}
 
 	@Test
+	@Verifies("security-bounded-queues")
 	void theBytesOfQueuedEventsAreBounded() {
 		put("123456");
 		put("12345");
@@ -188,6 +192,7 @@ class MailboxTests {
 	}
 
 	@Test
+	@Verifies("bound-listeners")
 	void aListenerGetsItsShareOfTheMemoryBudget() {
 		assertThat(Limits.of(3, new MemoryBudget(1000)))
 			.isEqualTo(new Limits(3, 250, "membership.events.queue-capacity"));
@@ -374,6 +379,7 @@ class MailboxTests {
 	 * to where, so that one that is lost, doubled or out of order does not fit.
 	 */
 	@Test
+	@Verifies("member-events-order")
 	void withManyThreadsNoChangeOfAKeyIsLostOrOutOfOrder() throws Exception {
 		int steps = 20_000;
 		List<String> keys = List.of("k0", "k1", "k2", "k3");

@@ -12,6 +12,7 @@ import io.membership.internal.runtime.SharedTimer;
 import io.membership.testing.Eventually;
 import io.membership.testing.JavaCommand;
 import io.membership.testing.ProgramResult;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,7 @@ class WorkerPoolTests {
 	}
 
 	@Test
+	@Verifies("blocking-callbacks")
 	void blockedTasksDelayNoOtherTask() {
 		for (int i = 0; i < 50; i++) {
 			this.pool.execute(this.release::join);
@@ -54,6 +56,7 @@ class WorkerPoolTests {
 	}
 
 	@Test
+	@Verifies("resource-shortage")
 	void theReservedWorkerRunsAllTasksAtTheThreadLimit() {
 		this.pool.reserveThreads();
 		this.atThreadLimit = true;
@@ -62,6 +65,7 @@ class WorkerPoolTests {
 	}
 
 	@Test
+	@Verifies("resource-shortage")
 	void aTaskWithoutAThreadRunsWhenTheShortageEnds() {
 		this.atThreadLimit = true;
 		CompletableFuture<Thread> task = submit();

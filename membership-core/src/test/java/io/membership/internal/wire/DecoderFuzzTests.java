@@ -10,6 +10,7 @@ import io.membership.internal.spi.SafeText;
 import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;
 import io.membership.testing.Property;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,6 +51,7 @@ class DecoderFuzzTests {
 
 	@MethodSource("packets")
 	@Property
+	@Verifies({ "security-decoding", "security-malformed-input" })
 	void packet(byte[] packet) {
 		for (CodecSettings receiver : RECEIVERS) {
 			PacketCodec codec = new PacketCodec(receiver);
@@ -73,6 +75,7 @@ class DecoderFuzzTests {
 
 	@MethodSource("frames")
 	@Property
+	@Verifies({ "security-decoding", "security-malformed-input" })
 	void streamFrame(byte[] frame) {
 		for (CodecSettings receiver : RECEIVERS) {
 			StreamCodec codec = new StreamCodec(receiver);

@@ -12,6 +12,7 @@ import io.membership.internal.runtime.FrameRefusedException;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;
+import io.membership.testing.Verifies;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -192,6 +193,7 @@ class LabelTests {
 	}
 
 	@Test
+	@Verifies("security-cluster-name")
 	void aPacketOfAnotherLabelCannotBePassedOffAsOurs() {
 		Keyring keyring = Keyring.of(List.of(Settings.KEY));
 		byte[] packet = Settings.codec(settings("other", false, keyring))

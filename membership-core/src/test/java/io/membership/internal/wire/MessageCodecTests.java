@@ -9,6 +9,7 @@ import java.util.List;
 
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.spi.WireException;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,6 +143,7 @@ class MessageCodecTests {
 	}
 
 	@Test
+	@Verifies("security-decoding")
 	void theNestingDepthOfAnUnknownFieldIsLimited() throws WireException {
 		assertThat(((Message.Ping) decode("00 82 a178 " + "91".repeat(15) + "c0" + SEQ_NO + "2a")).seqNo())
 			.isEqualTo(42);
@@ -218,6 +220,7 @@ class MessageCodecTests {
 			more state than 20 MiB,    c2, 00,         ce01400001,  TOO_LARGE
 			2^62 bytes of state,       c2, 00,         d34000000000000000, TOO_LARGE
 			""")
+	@Verifies("security-decoding")
 	void aPushPullIsCheckedBeforeAnythingIsAllocated(String what, String join, String nodes, String state,
 			String expected) throws WireException {
 		String frame = "06 83 a44a6f696e " + join + " a54e6f646573 " + nodes + " ac5573657253746174654c656e " + state;

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 
 import io.membership.Keyring;
 import io.membership.testing.Allocations;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ class PacketCodecTests {
 	private static final byte[] LONG = MessageCodec.encode(new Message.User(new byte[400]));
 
 	@Test
+	@Verifies("security-outsiders")
 	void anEncryptedPacketWithAnyChangedBitIsDropped() {
 		byte[] packet = encode(Settings.encrypted(), true,
 				MessageCodec.encode(new Message.User(hex("07".repeat(20) + "01"))));
@@ -247,6 +249,7 @@ class PacketCodecTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("security-decoding")
 	void droppingABombAllocatesLessThanTwiceThePacketLimit() {
 		byte[] bomb = new Compression().compress(bombOf(40 * 1024 * 1024));
 		assertThat(bomb).hasSizeLessThan(65_507);
@@ -277,6 +280,7 @@ class PacketCodecTests {
 	}
 
 	@Test
+	@Verifies({ "encryption-no-plaintext", "security-outsiders" })
 	void plaintextToAnEncryptedMemberIsDroppedAndReportedAsPlaintext() {
 		for (byte[] packet : List.of(MessageCodec.encode(new Message.Ping(1, "a", null, 0, "")), NACK, LONG,
 				encode(Settings.plain(), true, NACK), encode(Settings.compressed(), false, LONG))) {

@@ -15,6 +15,7 @@ import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.WireException;
 import io.membership.testing.Allocations;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,7 @@ class StreamCodecTests {
 	}
 
 	@Test
+	@Verifies("security-outsiders")
 	void aByteThatIsChangedAnywhereInAnEncryptedFrameIsAnError() {
 		StreamCodec codec = new StreamCodec(Settings.encrypted());
 		byte[] frame = codec.encodeRequest(PING);
@@ -108,6 +110,7 @@ class StreamCodecTests {
 	}
 
 	@Test
+	@Verifies({ "encryption-no-plaintext", "security-outsiders" })
 	void plaintextToAnEncryptedMemberIsAnsweredWithThePeersErrorMessage() throws FrameRefusedException {
 		for (boolean compression : new boolean[] { false, true }) {
 			byte[] frame = new StreamCodec(Settings.of("l", Keyring.empty(), compression, 2))

@@ -11,6 +11,7 @@ import io.membership.cluster.Cluster;
 import io.membership.cluster.ClusterConfig;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.testing.TestCertificates;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,7 @@ class AuthorityReplacementTests {
 	private static final TestCertificates NEW = TestCertificates.OTHER_AUTHORITY;
 
 	@Test
+	@Verifies({ "tls-renewed", "security-ca-replacement" })
 	void membersReachEachOtherAtEveryStepAndOnlyTheLastLocksOutOldCertificates() throws IOException {
 		SslBundle original = createBundle(OLD, TestCertificates.authority());
 		List<SslBundle> steps = List.of(createBundle(OLD, bothAuthorities()), createBundle(NEW, bothAuthorities()),

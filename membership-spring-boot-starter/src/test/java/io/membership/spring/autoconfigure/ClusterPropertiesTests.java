@@ -15,6 +15,7 @@ import io.membership.cluster.internal.config.ImmutableCoalescing;
 import io.membership.cluster.internal.config.ImmutableQueryLimits;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class ClusterPropertiesTests {
 	}
 
 	@Test
+	@Verifies("security-keyring-file")
 	void keysFromTheKeyringFileTakePrecedenceOverConfiguredKeys(@TempDir Path folder) throws IOException {
 		Path file = folder.resolve("keyring");
 		Map<String, String> properties = Map.of("membership.encryption.keyring-file", file.toString(),

@@ -46,6 +46,7 @@ import io.membership.spring.internal.metrics.RoundTripTimer;
 import io.membership.spring.internal.properties.MembershipProperties;
 import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.spring.internal.spi.LocalNode;
+import io.membership.testing.Verifies;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
@@ -442,6 +443,7 @@ class MembershipAutoConfigurationTests {
 	@CsvSource({ "encryption.required, true", "encryption.keys, AQEBAQEBAQEBAQEBAQEBAQ==",
 			"encryption.keyring-file, keyring", "ssl.bundle, members", "transport.cidrs-allowed, 127.0.0.0/8",
 			"ssl.peer-name, ${UNSET}" })
+	@Verifies({ "encryption-configured", "security-missing-key" })
 	void userDefinedSettingsWithoutAConfiguredProtectionFailStartup(String setting, String value) {
 		MemberlistConfig own = MemberlistConfig.local("own")
 			.withNetwork((network) -> network.withBindAddress(InetAddress.getLoopbackAddress()).withBindPort(0));
@@ -465,6 +467,7 @@ class MembershipAutoConfigurationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "encryption.keyring-file, missing", "encryption.keyring-file, ''", "ssl.bundle, ''" })
+	@Verifies({ "encryption-configured", "security-missing-key" })
 	void aMissingKeyringFileOrBundleNameDoesNotMeanPlaintext(String setting, String value) {
 		assertRefuses(setting, this.runner.withPropertyValues("membership." + setting + "=" + value));
 	}

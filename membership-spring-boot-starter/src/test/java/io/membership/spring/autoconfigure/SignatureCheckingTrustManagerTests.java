@@ -15,6 +15,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 
 import io.membership.testing.JavaCommand;
 import io.membership.testing.ProgramResult;
+import io.membership.testing.Verifies;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,6 +58,7 @@ class SignatureCheckingTrustManagerTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "forged", "forged root", "below-leaf leaf intermediate" })
+	@Verifies("bound-certificate-chains")
 	void aForgedCertificateIsRejectedBeforeTheJdkValidatesIt(String chain) {
 		for (boolean peerIsClient : List.of(true, false)) {
 			assertThatThrownBy(() -> handshake("root", chain, peerIsClient))
@@ -72,6 +74,7 @@ class SignatureCheckingTrustManagerTests {
 	}
 
 	@Test
+	@Verifies("bound-certificate-chains")
 	void aForgedCertificateBehindAGenuineOneDoesNotReachTheJdk() throws Exception {
 		X509ExtendedTrustManager jdk = mock();
 		given(jdk.getAcceptedIssuers()).willReturn(certificates("root"));

@@ -19,6 +19,7 @@ import io.membership.ConfigException;
 import io.membership.TlsEngines;
 import io.membership.spring.internal.properties.SslProperties;
 import io.membership.testing.TestCertificates;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,7 @@ class SslBundleEnginesTests {
 	}
 
 	@Test
+	@Verifies("tls-renewed")
 	void aRenewedCertificateKeepsTheGeneration() throws IOException {
 		List<X509Certificate> old = this.engines.certificates();
 		this.bundles.updateBundle("members",
@@ -63,6 +65,7 @@ class SslBundleEnginesTests {
 	}
 
 	@Test
+	@Verifies({ "tls-expired", "security-certificate-expiry" })
 	void anotherAuthorityStartsANewGeneration() throws IOException {
 		this.bundles.updateBundle("members",
 				SslBundle.of(createStores(TestCertificates.MEMBER, TestCertificates.OTHER_AUTHORITY.certificate())));

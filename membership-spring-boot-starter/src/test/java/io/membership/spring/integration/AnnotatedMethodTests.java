@@ -21,6 +21,7 @@ import io.membership.spring.event.QueryEvent;
 import io.membership.spring.event.UserEvent;
 import io.membership.testing.Eventually;
 import io.membership.testing.ExpectedError;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,7 @@ class AnnotatedMethodTests {
 
 	@Test
 	@ExpectedError("failed to process the event or query")
+	@Verifies("listener-exceptions")
 	void aMethodThatThrowsIsLoggedAndTheNextEventArrives(CapturedOutput output) {
 		with(EventMethods.class, (template, methods) -> {
 			template.publish("bad", "first").join();

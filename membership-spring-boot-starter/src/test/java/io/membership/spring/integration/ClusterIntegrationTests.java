@@ -22,6 +22,7 @@ import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.spring.event.MemberlistMessageEvent;
 import io.membership.testing.Eventually;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -96,6 +97,7 @@ class ClusterIntegrationTests {
 
 	@Tag("ci")
 	@Test
+	@Verifies("members-slow-application")
 	void aListenerThatBlocksCausesNoFalseFailure() {
 		ConfigurableApplicationContext first = this.applications.start("first");
 		CountDownLatch unblock = new CountDownLatch(1);

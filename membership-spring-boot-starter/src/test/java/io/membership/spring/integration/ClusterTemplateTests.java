@@ -35,6 +35,7 @@ import io.membership.testing.Eventually;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -221,6 +222,7 @@ class ClusterTemplateTests {
 	}
 
 	@Test
+	@Verifies("delivery-ask")
 	void aFailedHandlerAnUnknownMemberAndATimeoutAreDifferentExceptions() {
 		ClusterTemplate a = shared.get("a").getBean(ClusterTemplate.class);
 		assertThatExceptionOfType(QueryHandlerException.class)
@@ -279,6 +281,7 @@ class ClusterTemplateTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("shutdown-futures")
 	void aShutdownSendsQueuedEventsForAsLongAsTheLeaveTimeoutAllows() {
 		start("a");
 		ClusterTemplate b = start("b", "membership.leave.timeout=2m", "membership.gossip.interval=200ms",
@@ -323,6 +326,7 @@ class ClusterTemplateTests {
 	}
 
 	@Test
+	@Verifies("faults-ask")
 	void aBusyHandlerRejectsFurtherCallsAndDoesNotBlockOtherHandlers() {
 		ClusterTemplate a = start("a");
 		start("b", "membership.queries.max-concurrent-calls=20");

@@ -21,6 +21,7 @@ import io.membership.spring.autoconfigure.actuate.MembershipHealthContributorAut
 import io.membership.spring.internal.actuate.ClusterHealthIndicator;
 import io.membership.spring.internal.lifecycle.MembershipTransportLifecycle;
 import io.membership.testing.ExpectedError;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class EventLoopFailureTests {
 		.withPropertyValues("membership.bind-port=0", "membership.bind-address=127.0.0.1");
 
 	@Test
+	@Verifies({ "listener-exceptions", "traffic-refusal" })
 	void aDeadEventLoopIsHandledWithSerfsProtocol(@TempDir Path folder) {
 		this.application.withPropertyValues("membership.snapshot.path=" + folder.resolve("snapshot")).run((context) -> {
 			Cluster cluster = context.getBean(Cluster.class);

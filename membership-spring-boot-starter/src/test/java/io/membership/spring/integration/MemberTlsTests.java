@@ -16,6 +16,7 @@ import io.membership.testing.Eventually;
 import io.membership.testing.Ports;
 import io.membership.testing.TestApplications;
 import io.membership.testing.TestCertificates;
+import io.membership.testing.Verifies;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +55,7 @@ class MemberTlsTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("security-certificate-names")
 	void aTrustedCertificateWithoutThePeerNameIsRefusedInBothDirectionsEvenWithTheKey() {
 		String key = "membership.encryption.keys=AQEBAQEBAQEBAQEBAQEBAQ==";
 		Cluster strict = start("strict", TestCertificates.MEMBER, key, "membership.ssl.peer-name=other.test");
@@ -67,6 +69,7 @@ class MemberTlsTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("security-certificate-names")
 	void aTrustedCertificateForAnotherAddressIsRefusedInBothDirections() {
 		Cluster strict = start("strict", TestCertificates.MEMBER, "membership.ssl.verify-address=true");
 		Cluster outsider = start("outsider", TestCertificates.OTHER_HOST);
@@ -77,6 +80,7 @@ class MemberTlsTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies({ "tls-untrusted", "security-tls", "bound-certificate-chains" })
 	void aPeerWithAnUntrustedCertificateIsNotListedEvenWithTheKey() {
 		String key = "membership.encryption.keys=AQEBAQEBAQEBAQEBAQEBAQ==";
 		Cluster member = start("member", TestCertificates.MEMBER, key);
@@ -211,6 +215,7 @@ class MemberTlsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "TLS_TYPO, TLSv1.3", "TLS_AES_128_GCM_SHA256, TLSv9", "TLS_AES_128_GCM_SHA256, TLSv1.2" })
+	@Verifies("encryption-configured")
 	void aBundleWhoseOptionsAllowNoHandshakeFailsStartup(String cipher, String protocol) {
 		String options = "spring.ssl.bundle.pem.members.options.";
 		assertThatThrownBy(() -> start("one", TestCertificates.MEMBER, options + "ciphers=" + cipher,

@@ -3,6 +3,7 @@ package io.membership.spring.integration;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.LifecycleState;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -28,6 +29,7 @@ class NameLossReadinessTests {
 		.withProperties("membership.profile=local", "membership.gossip.interval=20ms");
 
 	@Test
+	@Verifies("traffic-refusal")
 	void anApplicationRefusesTrafficUntilItsPredecessorIsGone() {
 		this.applications.start("voter");
 		ConfigurableApplicationContext old = this.applications.start("orders");

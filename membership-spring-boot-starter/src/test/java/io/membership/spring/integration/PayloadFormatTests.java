@@ -25,6 +25,7 @@ import io.membership.spring.QueryHandlerException;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.spi.PayloadConverter;
 import io.membership.testing.Eventually;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -52,6 +53,7 @@ class PayloadFormatTests {
 		.withBean(Rooms.class);
 
 	@Test
+	@Verifies("remote-events-format")
 	void fieldsCanBeAddedAndRemovedWhateverTheSettingsOfTheApplicationsMapper() {
 		this.runner
 			.withPropertyValues("spring.jackson.property-naming-strategy=SNAKE_CASE",

@@ -13,6 +13,7 @@ import io.membership.ClusterMember;
 import io.membership.Keyring;
 import io.membership.cluster.Cluster;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -62,6 +63,7 @@ class RefreshTests {
 	}
 
 	@Test
+	@Verifies("security-no-downtime")
 	void aNewKeyIsInstalledEverywhereBeforeItEncryptsAndTheOldOneStaysAsLongAsItIsUsed(CapturedOutput output)
 			throws IOException {
 		Cluster one = start("one", "membership.encryption.keys=" + OLD);
@@ -110,6 +112,7 @@ class RefreshTests {
 	}
 
 	@Test
+	@Verifies("security-keys-hidden")
 	void anInvalidKeyChangesNothingAndIsNotShown(CapturedOutput output) throws IOException {
 		Cluster one = start("one", "membership.encryption.keys=" + OLD);
 		refresh("one", "membership.encryption.keys=" + OLD + ",sesame", "membership.tags.role=web");

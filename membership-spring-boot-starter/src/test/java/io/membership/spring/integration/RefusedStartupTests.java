@@ -12,6 +12,7 @@ import io.membership.testing.Eventually;
 import io.membership.testing.Ports;
 import io.membership.testing.TestApplications;
 import io.membership.testing.TestCertificates;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -50,6 +51,7 @@ class RefusedStartupTests {
 			"membership.members.max=100, " + KEY + ", membership.encryption.keys",
 			KEY + ", membership.wait-for-join=1h, membership.encryption.keys",
 			KEY + ", membership.encryption.keys=AgICAgICAgICAgICAgICAg==, membership.encryption.keys" })
+	@Verifies("startup-refusal")
 	void anotherNameOrKeyFailsTheStartup(String before, String after, String property, CapturedOutput output) {
 		this.applications.start("old", before);
 		assertRefused(output, property, after);
@@ -57,6 +59,7 @@ class RefusedStartupTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("startup-refusal")
 	void addingTlsFailsTheStartup(@TempDir Path folder, CapturedOutput output) {
 		this.applications.start("old");
 		assertRefused(output, "membership.ssl.bundle", tls(folder));
@@ -70,6 +73,7 @@ class RefusedStartupTests {
 	}
 
 	@Test
+	@Verifies("startup-refusal")
 	void anApplicationWithOnlyTheStarterStartsAndReportsTheRefusal(CapturedOutput output) {
 		String seed = address(this.applications.start("old", "membership.cluster-name=shop"));
 		Membership member = withShortGrace()

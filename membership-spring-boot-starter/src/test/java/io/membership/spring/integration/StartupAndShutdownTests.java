@@ -16,6 +16,7 @@ import io.membership.spring.OnQuery;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.lifecycle.PendingWorkLifecycle;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -64,6 +65,7 @@ class StartupAndShutdownTests {
 	private final String seed = "127.0.0.1:" + this.peer.self().address().getPort();
 
 	@Test
+	@Verifies("member-events-usable")
 	void aRunnerSeesThePeersOfASlowSeedProvider() {
 		Thread main = Thread.currentThread();
 		CompletableFuture<List<ClusterMember>> seen = new CompletableFuture<>();
@@ -95,6 +97,7 @@ class StartupAndShutdownTests {
 
 	@ParameterizedTest
 	@CsvSource({ "applicationTaskExecutor, ''", "taskScheduler, ''" })
+	@Verifies("member-events-usable")
 	void aTaskThatSpringWaitsForCanCallAnyMember(String executor, String properties) throws Exception {
 		ConfigurableApplicationContext self = join(properties);
 		ClusterTemplate template = self.getBean(ClusterTemplate.class);

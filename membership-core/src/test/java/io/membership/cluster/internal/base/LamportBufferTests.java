@@ -14,6 +14,7 @@ import io.membership.cluster.internal.base.LamportBuffer.Verdict;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -180,6 +181,7 @@ class LamportBufferTests {
 	}
 
 	@Test
+	@Verifies("bound-listeners")
 	void theEntriesStayWithinTheirShareOfASmallMemoryBudget() {
 		MemoryBudget.Share memory = new MemoryBudget(100_000).share(MemoryBudget.Use.EVENTS);
 		LamportBuffer<String, String> small = new LamportBuffer<>(this.clock, 8, String::length, memory);

@@ -10,6 +10,7 @@ import java.util.List;
 
 import io.membership.Keyring;
 import io.membership.cluster.internal.file.FileVectors;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -70,6 +71,7 @@ class KeyringFileTests {
 
 	@Test
 	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "no POSIX permissions")
+	@Verifies("security-keyring-file")
 	void theFileIsPrivateEvenIfItWasNotBefore() throws IOException {
 		assertThat(this.file.exists()).isFalse();
 		this.file.save(Keyring.of(List.of(KEY_7)));

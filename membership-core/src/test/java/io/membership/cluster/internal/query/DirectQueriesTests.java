@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import io.membership.cluster.internal.query.DirectQueries.Verdict;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.wire.SerfMessage;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +23,7 @@ class DirectQueriesTests {
 	private final DirectQueries queries = new DirectQueries(this.memory, RUN);
 
 	@Test
+	@Verifies("bound-listeners")
 	void aQueryStaysADuplicateAfterItsReplyAndItsBitAreForgotten() {
 		for (int id = 0; id < 200_000; id++) {
 			assertThat(offer("a", id, 0)).isEqualTo(Verdict.NEW);

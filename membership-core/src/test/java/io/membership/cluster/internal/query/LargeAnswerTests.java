@@ -20,6 +20,7 @@ import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -169,6 +170,7 @@ class LargeAnswerTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("bound-listeners")
 	void bothSidesLearnOfAnAnswerThatExceedsTheMemoryBudget() {
 		form(2);
 		MemoryBudget.Share memory = InternalCluster.of(node(1).cluster()).memory().share(MemoryBudget.Use.ANSWERS);

@@ -14,6 +14,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class PauseDetectorTests {
 	}
 
 	@Test
+	@Verifies("members-paused")
 	void aProbeThatOverlapsAPauseIsDiscardedAndRepeated() {
 		SimulatedCluster cluster = Memberlists.cluster(57, Memberlists::unassisted);
 		SimulatedMember a = cluster.start("a");

@@ -26,6 +26,7 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.PrivateFields;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -219,6 +220,7 @@ class RefusalTests {
 	}
 
 	@Test
+	@Verifies("bound-refusals")
 	void onlyTheLatestSendersOfAReasonAreRemembered() {
 		Refusals refusals = ((DefaultMemberlist) this.cluster.start("a").memberlist()).core().parts().context
 			.refusals();

@@ -7,6 +7,7 @@ import io.membership.gossip.Memberlists;
 import io.membership.gossip.TrafficTests;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,6 +17,7 @@ class EncryptionMonitorTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, true, 0", "false, true, 2", "false, false, 2", "true, false, 2" })
+	@Verifies("security-key-warnings")
 	void anUnfinishedTransitionToEncryptionIsLoggedEveryHour(boolean incoming, boolean outgoing, int warnings) {
 		SimulatedCluster cluster = Memberlists.cluster(1, Memberlists::quiet);
 		cluster.startMemberlist("a",

@@ -15,6 +15,7 @@ import io.membership.internal.spi.ExtensionHost;
 import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +48,7 @@ class ExtensionHostTests {
 	}
 
 	@Test
+	@Verifies("bound-channel-responses")
 	void unsentMessagesShareOneBudgetUntilTheyAreSentOrFailButLeaveRoomForOneToEachMember() {
 		InetSocketAddress reader = new ScriptedPeer(this.cluster, "reader").address;
 		InetSocketAddress mute = StreamPeer.mute(this.cluster).address;

@@ -14,6 +14,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -110,6 +111,7 @@ class SocketFailureDetectorTests {
 	}
 
 	@Test
+	@Verifies("members-confirmed-failure")
 	void theExitOfAnotherRunConfirmsNothing() {
 		SimulatedMember a = this.cluster.start("a");
 		ScriptedPeer b = new ScriptedPeer(this.cluster, "b");

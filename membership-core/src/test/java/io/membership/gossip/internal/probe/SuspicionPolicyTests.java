@@ -13,6 +13,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -218,6 +219,7 @@ class SuspicionPolicyTests {
 	}
 
 	@Test
+	@Verifies("members-partition")
 	void anotherMembersVerdictIsASuspicionThatCanBeRefuted() {
 		this.c.tell(this.a, this.c.dead("b", 5));
 		this.c.tell(this.a, this.b.alive(6));

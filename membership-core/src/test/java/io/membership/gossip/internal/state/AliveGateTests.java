@@ -18,6 +18,7 @@ import io.membership.internal.wire.Message;
 import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -78,6 +79,7 @@ class AliveGateTests {
 	}
 
 	@Test
+	@Verifies("security-bounded-queues")
 	void anOversizedMessageDoesNotWaitForTheDelegate() {
 		this.b.tell(this.a, ScriptedPeer.alive("x".repeat(256), 1, this.b.address, new byte[0], ScriptedPeer.VSN),
 				this.b.alive(1, new byte[513]));

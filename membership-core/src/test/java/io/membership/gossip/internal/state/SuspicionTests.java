@@ -12,6 +12,7 @@ import io.membership.gossip.internal.table.Suspicion;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,6 +128,7 @@ class SuspicionTests {
 	}
 
 	@Test
+	@Verifies("security-bounded-queues")
 	void onlyTheAccusersThatCountAreRemembered() {
 		for (int i = 0; i < 100; i++) {
 			this.suspicion.confirm("forged-" + i);

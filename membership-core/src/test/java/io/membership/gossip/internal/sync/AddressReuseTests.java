@@ -24,6 +24,7 @@ import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -244,6 +245,7 @@ class AddressReuseTests {
 
 	@ParameterizedTest
 	@CsvSource({ "a, true", "b, false" })
+	@Verifies("kubernetes-address-reuse")
 	void theSameNameAtTheSameAddressIsTheSameMemberUnlessTheClusterNameDiffers(String label, boolean merged) {
 		this.world = world(5, true, (config) -> config.withLabel("a"));
 		List<SimulatedMember> a = form("a", 2);

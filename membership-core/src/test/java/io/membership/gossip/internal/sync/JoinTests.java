@@ -37,6 +37,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -178,6 +179,7 @@ class JoinTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Verifies("security-cluster-name")
 	void clustersOnOneNetworkAreKeptApartByTheirLabels(boolean encrypted) {
 		List<SimulatedMember> members = new ArrayList<>();
 		for (String label : List.of("", "prod", "test", "prod2")) {
@@ -200,6 +202,7 @@ class JoinTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "network", "veto" })
+	@Verifies("security-cluster-name")
 	void anExcludedNodeGetsInNeitherDirectlyNorThroughAnotherMember(String rule) {
 		boolean byNetwork = rule.equals("network");
 		// one match is enough, and all of IPv6 includes no IPv4 address

@@ -19,6 +19,7 @@ import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageType;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +66,7 @@ class PushPullTests {
 	}
 
 	@Test
+	@Verifies("bound-requests")
 	void requestsReleaseTheirSlotsAndTheirMemory() {
 		for (int i = 0; i < 130; i++) {
 			this.seed.exchange(this.a, i == 0, this.seed.entry(1, MemberStatus.ALIVE));

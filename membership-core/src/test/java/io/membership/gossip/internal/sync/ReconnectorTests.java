@@ -17,6 +17,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.SafeText;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ class ReconnectorTests {
 	private final SimulatedCluster cluster = Memberlists.cluster(71);
 
 	@Test
+	@Verifies("members-merge")
 	void aMemberWhoseSeedsAreNotUpYetStartsAndJoinsLater() {
 		SimulatedMember early = this.cluster.startMemberlist("early", this.cluster.simulation().nextAddress(),
 				(config) -> config
@@ -109,6 +111,7 @@ class ReconnectorTests {
 	}
 
 	@Test
+	@Verifies("members-merge")
 	void halvesThatHaveForgottenEachOtherMergeThroughTheirSeeds() {
 		SimulatedCluster seeded = Memberlists.cluster(72, (config) -> config
 			.withSeeds((seeds) -> seeds.withAddresses(List.of("10.0.0.1:7946", "10.0.0.6:7946"))));

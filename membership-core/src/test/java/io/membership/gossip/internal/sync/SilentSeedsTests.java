@@ -25,6 +25,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class SilentSeedsTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 8, 40, 400 })
+	@Verifies("members-silent-seeds")
 	void aConfiguredSeedBehindSilentOnesIsJoinedWithinTwoSeconds(int silent) {
 		List<String> seeds = seeds(silent);
 		start((join) -> join.withAddresses(seeds));
@@ -97,6 +99,7 @@ class SilentSeedsTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 200 })
+	@Verifies("members-silent-seeds")
 	void aHostNameWhoseLookupHangsDoesNotDelayTheOtherSeeds(int names) throws IOException {
 		CompletableFuture<Void> hung = new CompletableFuture<>();
 		try (NettyTransportFactory transports = new NettyTransportFactory();

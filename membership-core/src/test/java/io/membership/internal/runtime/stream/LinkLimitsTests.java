@@ -16,6 +16,7 @@ import io.membership.internal.runtime.ManualRuntime;
 import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.testing.Verifies;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,7 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 	}
 
 	@Test
+	@Verifies("bound-link-greeting")
 	void eachLinkGetsADifferentChallenge() {
 		assertThat(accept("f5").flushed.get(0)).hasSameSizeAs(CHALLENGE).isNotEqualTo(accept("f5").flushed.get(0));
 	}
@@ -89,6 +91,7 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 	}
 
 	@Test
+	@Verifies("bound-links")
 	void aPeerThatDoesNotReadHasOneAcknowledgmentQueued() {
 		FakeConnection link = accept(GREETING);
 		link.stalled = true;
@@ -145,6 +148,7 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 	}
 
 	@Test
+	@Verifies("bound-link-output")
 	void unsentBytesOfAllLinksShareOneBudget() {
 		send("a", new byte[BUDGET]);
 		LinkOutcome other = send("b", new byte[1]);
@@ -173,6 +177,7 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 	}
 
 	@Test
+	@Verifies("bound-link-greeting")
 	void aPeerWithoutTheKeyCannotStartALargeFrameOrStayConnected() {
 		assertThat(accept("f5" + LARGE_FRAME_START).open).isFalse();
 		assertThat(accept("f5" + "0100000000").open).isFalse();
@@ -187,6 +192,7 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 	}
 
 	@Test
+	@Verifies("bound-link-frames")
 	void anUnfinishedFrameReservesOnlyWhatArrivesUntilTheStreamTimeout() {
 		for (int i = 0; i < 100; i++) {
 			accept(GREETING + LARGE_FRAME_START);
@@ -198,6 +204,7 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 	}
 
 	@Test
+	@Verifies("bound-link-frames")
 	void aLinkIsResetWhileTheTasksOfEarlierPacketsPileUp() {
 		FakeConnection link = accept(GREETING);
 		this.overloaded = true;
@@ -207,6 +214,7 @@ class LinkLimitsTests implements StreamErrors, TransportHandler {
 	}
 
 	@Test
+	@Verifies("bound-links")
 	void theIdlestLinkIsEvictedAtTheLimit() {
 		FakeConnection oldest = accept(GREETING);
 		FakeConnection idlest = accept(GREETING);

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.stream.IntStream;
 
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,6 +24,7 @@ class StreamLimitsTests {
 	}
 
 	@Test
+	@Verifies("bound-streams")
 	void eachReleaseMakesRoomForOneStreamWhileOthersOfItsAddressStayOpen() {
 		countAdmitted(FIRST);
 		for (int released = 1; released <= 3; released++) {

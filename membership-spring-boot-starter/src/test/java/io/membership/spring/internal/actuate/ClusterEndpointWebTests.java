@@ -17,6 +17,7 @@ import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.MemberlistFixture;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,7 @@ class ClusterEndpointWebTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("security-endpoints-off")
 	void itIsNotExposedByDefault() {
 		start();
 		assertThat(get("actuator/cluster").statusCode()).isEqualTo(404);
@@ -219,6 +221,7 @@ class ClusterEndpointWebTests {
 	}
 
 	@Test
+	@Verifies("security-keys-hidden")
 	void noEndpointShowsAKeyEvenIfValuesAreShown() {
 		start(EXPOSED[0], "management.endpoint.env.show-values=always",
 				"management.endpoint.configprops.show-values=always", "membership.encryption.keys=" + KEY,

@@ -16,6 +16,7 @@ import io.membership.spring.event.MemberEvent;
 import io.membership.spring.event.QueryEvent;
 import io.membership.testing.Drain;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,7 @@ class DrainingMemberTests {
 	}
 
 	@Test
+	@Verifies("shutdown-listeners")
 	void everyQueryHasTheAnswerOfTheDrainingMember() {
 		for (int i = 0; i < REPETITIONS; i++) {
 			for (Application sender : List.of(peer, draining)) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ class WriteOperationSecurityTests {
 	private final HttpClient client = HttpClient.newHttpClient();
 
 	@Test
+	@Verifies("security-endpoints-off")
 	void exposingTheEndpointsEnablesNoWriteOperation() throws Exception {
 		ConfigurableApplicationContext context = this.applications.withSources(Application.class).start("self");
 		assertThat(send(context, "GET cluster", null)).isEqualTo(200);

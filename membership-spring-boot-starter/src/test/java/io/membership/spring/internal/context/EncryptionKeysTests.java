@@ -6,6 +6,7 @@ import java.util.List;
 import io.membership.ConfigException;
 import io.membership.Keyring;
 import io.membership.spring.internal.properties.EncryptionProperties;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +43,7 @@ class EncryptionKeysTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "not base64 at all!", "c2VjcmV0LXNlY3JldC0xNg=", "sécret" })
+	@Verifies("security-keys-hidden")
 	void invalidBase64IsRejectedWithoutBeingShown(String text) {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> createKeyring(encryption(false, text)))
 			.withMessageContaining("key 1 of 1, of " + text.length() + " characters, is not Base64")
@@ -50,6 +52,7 @@ class EncryptionKeysTests {
 	}
 
 	@Test
+	@Verifies({ "encryption-no-plaintext", "security-missing-key" })
 	void anEmptyKeyIsAnErrorAndNotPlaintext() {
 		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> createKeyring(encryption(false, " ")))
 			.withMessageContaining("key 1 of 1 has 0 bytes");

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import io.membership.cluster.internal.DispatchedQuery;
 import io.membership.internal.spi.RunningListeners;
 import io.membership.testing.Eventually;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,7 @@ class QueryThreadsTests {
 	}
 
 	@Test
+	@Verifies("bound-handlers")
 	void aResultThatNeverCompletesIsAbandonedAtTheDeadline() {
 		DispatchedQuery query = query(Duration.ofMillis(20));
 		// exceeds the memory limit for as long as the call is in progress
@@ -70,6 +72,7 @@ class QueryThreadsTests {
 	}
 
 	@Test
+	@Verifies("bound-handlers")
 	void callsAreRejectedOnceThoseInProgressExceedAQuarterOfTheMemoryLimit() {
 		DispatchedQuery query = query(Duration.ofHours(1));
 		given(query.size()).willReturn(1);
@@ -83,6 +86,7 @@ class QueryThreadsTests {
 	}
 
 	@Test
+	@Verifies("bound-handlers")
 	void aCallCountsAgainstTheMemoryLimitUntilItCompletes() {
 		DispatchedQuery query = query(Duration.ofHours(1));
 		given(query.size()).willReturn(1);

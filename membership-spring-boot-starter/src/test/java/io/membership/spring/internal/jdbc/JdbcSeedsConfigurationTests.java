@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 
 import io.membership.ConfigException;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +75,7 @@ class JdbcSeedsConfigurationTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("members-silent-seeds")
 	void aDatabaseThatNeverAnswersBlocksNeitherStartupNorShutdown() {
 		CompletableFuture<Void> released = new CompletableFuture<>();
 		CompletableFuture<Thread> blocked = new CompletableFuture<>();

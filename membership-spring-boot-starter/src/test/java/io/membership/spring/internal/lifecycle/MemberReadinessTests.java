@@ -7,6 +7,7 @@ import io.membership.cluster.LifecycleState;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.spring.internal.spi.LocalNode;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class MemberReadinessTests {
 	}
 
 	@Test
+	@Verifies("traffic-refusal")
 	void theApplicationsOwnRefusalOutlastsTheConflict() {
 		refresh(this.context);
 		finishStartup();

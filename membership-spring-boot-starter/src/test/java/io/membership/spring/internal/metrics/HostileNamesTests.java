@@ -20,6 +20,7 @@ import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.internal.InternalSimulation;
 import io.membership.spring.internal.spi.LocalNode;
+import io.membership.testing.Verifies;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -51,6 +52,7 @@ class HostileNamesTests {
 	}
 
 	@Test
+	@Verifies("security-untrusted-text")
 	void tenThousandNamesCreateNoMeters() throws IOException {
 		SimulatedCluster simulated = SimulatedCluster.of(1)
 			.settings((config) -> config

@@ -17,6 +17,7 @@ import io.membership.spring.PayloadCodec;
 import io.membership.spring.observation.MessageProcessObservationContext;
 import io.membership.spring.observation.MessageSendObservationContext;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
@@ -120,6 +121,7 @@ class RemoteEventsTests {
 	}
 
 	@Test
+	@Verifies("faults-remote-event")
 	void aPublisherThatIsFasterThanTheNetworkWaitsAndLosesNothing() {
 		String name = "x".repeat(20_000);
 		for (int i = 0; i < 300; i++) {

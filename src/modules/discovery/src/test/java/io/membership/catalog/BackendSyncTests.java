@@ -19,6 +19,7 @@ import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.local.BackendSync;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +135,7 @@ class BackendSyncTests {
 	}
 
 	@Test
+	@Verifies("discovery-consul")
 	void anUnreachableBackendNeitherFailsACallNorAffectsTheGossipedCatalog() {
 		this.catalog.failing = true;
 		CompletableFuture<?> registered = this.local.register(ServiceRegistration.of(ServiceDefinition.of("web", 80)));

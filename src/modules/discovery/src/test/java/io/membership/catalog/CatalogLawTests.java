@@ -19,6 +19,7 @@ import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -101,6 +102,7 @@ class CatalogLawTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("security-bounded-queues")
 	void servicesOfOtherMembersTakeNoMoreMemoryThanAllowed() {
 		CatalogCluster cluster = new CatalogCluster(4, CatalogConfig.DEFAULT, (settings) -> settings
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20))));

@@ -15,6 +15,7 @@ import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.simulation.LinkConditions;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -267,6 +268,7 @@ class CatalogTests {
 	}
 
 	@Test
+	@Verifies("discovery-shutdown")
 	void changesAreSpreadWhenAllMembersHaveAcknowledgedThem() {
 		this.cluster.form(5);
 		this.cluster.node(1).register("web", 8080);

@@ -17,6 +17,7 @@ import io.membership.channel.ReplicatedState;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.MemoryBudget;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +87,7 @@ class LargeCatalogTests {
 	}
 
 	@Test
+	@Verifies("discovery-full-catalog")
 	void everyServiceKeepsItsShareOfACatalogThatIsTenTimesTooLarge() {
 		leaveRoom(400_000);
 		fill(0, 200, (index) -> TEN);

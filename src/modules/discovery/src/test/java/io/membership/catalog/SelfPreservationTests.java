@@ -10,6 +10,7 @@ import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.replica.SelfPreservation;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemberDetails;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +67,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
+	@Verifies("discovery-self-preservation")
 	void instancesWhoseProcessesHaveExitedAreNeverOffered() {
 		form(5, 1, 2);
 		this.cluster.node(1).member.crash();
@@ -94,6 +96,7 @@ class SelfPreservationTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Verifies("discovery-self-preservation")
 	void aPreservedInstanceIsDroppedWhenItsMemberRestarts(boolean withCatalog) {
 		preserveBoth();
 		this.cluster.node(1).member.crash();
@@ -103,6 +106,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
+	@Verifies("discovery-self-preservation")
 	void aPreservedInstanceIsDroppedPermanentlyWhenAnotherMemberRegistersItsAddress() {
 		preserveBoth();
 		registerAtAddressOf(1, 81);

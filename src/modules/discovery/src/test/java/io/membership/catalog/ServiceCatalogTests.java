@@ -8,6 +8,7 @@ import io.membership.Subscription;
 import io.membership.catalog.internal.CatalogMetrics;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.testing.ExpectedError;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,6 +42,7 @@ class ServiceCatalogTests {
 	}
 
 	@Test
+	@Verifies("discovery-local-lookup")
 	void aLookupCausesNoTraffic() {
 		assertThat(bytesSentWithLookups(List.of("web", "unknown"))).isEqualTo(bytesSentWithLookups(List.of()));
 	}

@@ -8,6 +8,7 @@ import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedState;
 import io.membership.channel.StateChannelConfig;
 import io.membership.internal.spi.MemberDetails;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,7 @@ class ServiceLifeTests {
 	}
 
 	@Test
+	@Verifies("discovery-self-preservation")
 	void aMemberThatIsBackWithoutACatalogButWithAnotherChannelHasNoServices() {
 		Node again = this.cluster.start("n1", this.address, false);
 		Channels.of(again.cluster).open(StateChannelConfig.of("other"), new NoState());

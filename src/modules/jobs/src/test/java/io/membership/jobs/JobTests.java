@@ -17,6 +17,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,6 +79,7 @@ class JobTests {
 	}
 
 	@Test
+	@Verifies("jobs-no-repeat")
 	void newcomersThatFindOnlyEachOtherRunNoJobsUntilTheyHaveFoundTheCluster() {
 		start(1, 1);
 		List<String> seeds = List.of("10.0.0.1:7946", "10.0.0.2:7946", "10.0.0.3:7946");
@@ -90,6 +92,7 @@ class JobTests {
 	}
 
 	@Test
+	@Verifies("jobs-no-repeat")
 	void aMemberThatItsSeedRefusesRunsNoJobsAndOwnsNoKeys() {
 		start(1, 1);
 		List<String> seeds = List.of(this.cluster.member(1).joinAddress());
@@ -102,6 +105,7 @@ class JobTests {
 
 	/** A simulated member with a snapshot has a grace period even without seeds. */
 	@Test
+	@Verifies("jobs-no-repeat")
 	void aRestartedSeedWithoutSeedsRepeatsNoJob(@TempDir Path folder) {
 		start(1, 1);
 		SimulatedMember seed = this.cluster.member(1);
@@ -151,6 +155,7 @@ class JobTests {
 	}
 
 	@Test
+	@Verifies("jobs-no-repeat")
 	void aRollingUpdateAndScalingNeverRunAJobTwice() {
 		start(3, 1);
 		for (int i = 0; i < 6; i++) {
@@ -169,6 +174,7 @@ class JobTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
+	@Verifies({ "jobs-failover", "kubernetes-node-loss" })
 	void theSurvivorOfTwoTakesOverWhenTheHostOfTheOtherDies(int lost) {
 		start(2, 1);
 		loseHost(this.cluster.member(lost));
@@ -239,6 +245,7 @@ class JobTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = 1)
+	@Verifies("jobs-no-repeat")
 	void theOnlySeedIsFoundBeforeItRunsJobsHoweverLongItWasDown(long seed) {
 		this.cluster = SimulatedCluster.of(0).seed(seed).start();
 		List.of("a", "b", "c").forEach((name) -> add(name, List.of("10.0.0.1:7946")));
@@ -261,6 +268,7 @@ class JobTests {
 
 	@ParameterizedTest
 	@CsvSource({ "2, 1", "3, 1", "4, 2" })
+	@Verifies("jobs-failover")
 	void eachSideOfAPartitionRunsEveryJobUntilItHeals(int size, int cut) {
 		start(size, size);
 		List<SimulatedMember> first = this.cluster.members().subList(0, cut);
@@ -300,6 +308,7 @@ class JobTests {
 	@ParameterizedTest
 	@CsvSource({ "3, 1, false", "5, 2, false", "5, 3, true", "12, 1, false", "13, 6, false" })
 	@Tag("ci")
+	@Verifies("jobs-majority")
 	void withAMajorityOnlyOneSideOfAPartitionRunsJobs(int size, int oldest, boolean oldestWin) {
 		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(size / 2 + 1));
 		start(size, size);
@@ -347,6 +356,7 @@ class JobTests {
 	}
 
 	@Test
+	@Verifies("jobs-shutdown")
 	void aJobStaysWithALeavingMemberUntilItsRunHasEnded() {
 		start(3, 1);
 		SimulatedMember owner = runners("job-1").get(0);
@@ -380,6 +390,7 @@ class JobTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1, true", "2, false" })
+	@Verifies("jobs-pause")
 	void aPauseEndsARunOnlyIfAQuorumIsSet(int size, boolean continues) {
 		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(size));
 		start(3, 1);
@@ -399,6 +410,7 @@ class JobTests {
 	}
 
 	@Test
+	@Verifies("jobs-covered-triggers")
 	void theTimeOfTheLastRunOutlivesTheMembersThatKnewIt() {
 		start(2, 1);
 		Instant scheduled = Instant.ofEpochMilli(this.cluster.member(1).cluster().runId());
@@ -414,6 +426,7 @@ class JobTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("jobs-candidates")
 	void aNewMemberRunsNoJobUntilItHasFetchedTheLastRuns() {
 		start(2, 1);
 		Instant scheduled = Instant.ofEpochMilli(1);
@@ -436,6 +449,7 @@ class JobTests {
 	}
 
 	@Test
+	@Verifies("jobs-candidates")
 	void aMemberDoesNotOwnAJobThatOnlyOthersHave() {
 		start(1, 1);
 		SimulatedMember other = this.cluster.start("other");
@@ -448,6 +462,7 @@ class JobTests {
 	}
 
 	@Test
+	@Verifies("jobs-grace")
 	void aPausedOwnerRunsNoJobUntilTheGracePeriodHasPassed() {
 		start(2, 1);
 		SimulatedMember owner = runners("job-1").get(0);

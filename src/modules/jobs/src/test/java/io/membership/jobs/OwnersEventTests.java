@@ -14,6 +14,7 @@ import io.membership.MemberStatus;
 import io.membership.cluster.LifecycleState;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ class OwnersEventTests {
 	@ParameterizedTest(name = "seed {0}")
 	@MethodSource("seeds")
 	@Tag("ci")
+	@Verifies("jobs-owner-events")
 	void anEventFollowsEveryChangeOfAnAnswerAndAQuietClusterHasNone(long seed) {
 		this.random = new Random(new SplittableRandom(seed).nextLong());
 		this.config = QuorumConfig.DEFAULT.withSize(this.random.nextBoolean() ? 1 : 3);

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import io.membership.ConfigException;
 import io.membership.jobs.QuorumTracker.Observation;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +22,7 @@ class QuorumTrackerTests {
 	private long now = -3_000_000_000L;
 
 	@Test
+	@Verifies("jobs-grace")
 	void aQuorumIsLostWhenItHasBeenMissingForTheGracePeriod() {
 		assertThat(poll(1, ALL)).isEqualTo(QuorumState.PRESENT);
 		assertThat(poll(10, MINORITY)).isEqualTo(QuorumState.PRESENT);
@@ -45,6 +47,7 @@ class QuorumTrackerTests {
 	}
 
 	@Test
+	@Verifies("jobs-grace")
 	void aMemberThatWasPausedRegainsItsQuorumOnlyAfterTheGracePeriod() {
 		poll(1, ALL);
 		this.now += Duration.ofSeconds(10).toNanos();
@@ -59,6 +62,7 @@ class QuorumTrackerTests {
 	}
 
 	@Test
+	@Verifies("jobs-no-repeat")
 	void aMemberThatWithdrawsBeforeItsFirstQuorumWaitsForTheGracePeriodWhenItReturns() {
 		assertThat(poll(1, new Observation(true, true, false, false, true))).isEqualTo(QuorumState.FORMING);
 		// Its peers fail after its last poll, and it is back before the next one.

@@ -10,6 +10,7 @@ import io.membership.cluster.LifecycleState;
 import io.membership.jobs.CoordinationEvent.QuorumChanged;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ class WithdrawnMemberTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 5, 30, 60 })
+	@Verifies("jobs-no-repeat")
 	void aReplacementWithTheSameNameOwnsNothingUntilItHasTheRunsOfItsPredecessor(int secondsOfOverlap) {
 		this.cluster.members().forEach(this::registerJobs);
 		this.cluster.advance(Duration.ofSeconds(5));
@@ -48,6 +50,7 @@ class WithdrawnMemberTests {
 	}
 
 	@Test
+	@Verifies("jobs-no-repeat")
 	void aMemberThatLosesItsNameLosesTheQuorumThatItHad() {
 		SimulatedMember replacement = startReplacement();
 		this.cluster.advance(Duration.ofMillis(100));

@@ -8,6 +8,7 @@ import java.util.stream.LongStream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -102,6 +103,7 @@ class CampaignTests {
 	@Test
 	@Tag("ci")
 	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
+	@Verifies("serf-between-applications")
 	void aFewClustersWithAgentsRecoverFromTheirFaults() {
 		Campaign campaign = new Campaign(FAILED_SEEDS);
 		campaign.play(seedsWithAgents(2, 6));

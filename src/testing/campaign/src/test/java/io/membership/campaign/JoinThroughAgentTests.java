@@ -12,6 +12,7 @@ import io.membership.channel.StateChannelConfig;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import io.membership.testing.agents.SimulatedAgents;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ class JoinThroughAgentTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
+	@Verifies("serf-between-applications")
 	void aRemoteEventArrivesAlthoughItsSenderKnewTheReceiverOnlyThroughAnAgent(long seed) {
 		start(SimulatedCluster.of(0).seed(seed));
 		List<String> received = new ArrayList<>();

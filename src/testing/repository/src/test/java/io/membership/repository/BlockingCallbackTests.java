@@ -49,6 +49,7 @@ import io.membership.spring.QueryTimeoutException;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.event.QueryEvent;
 import io.membership.testing.Eventually;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -108,6 +109,7 @@ class BlockingCallbackTests {
 	}
 
 	@Test
+	@Verifies("blocking-callbacks")
 	void blockedCallbacksDelayNoOtherCallEventOrTimeout() throws IOException {
 		tryTemplate();
 		tryCluster();

@@ -19,6 +19,7 @@ import io.membership.testing.Eventually;
 import io.membership.testing.KubernetesControlPlane;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.RequiresProgram;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +83,7 @@ class HelmChartTests {
 	}
 
 	@Test
+	@Verifies({ "kubernetes-rolling-update", "kubernetes-termination" })
 	void theDefaultsCreateRestrictedPodsThatRequireEncryption() {
 		install("orders");
 		List<JsonNode> pods = pods("orders", 3);
@@ -112,6 +114,7 @@ class HelmChartTests {
 	}
 
 	@Test
+	@Verifies("kubernetes-address-reuse")
 	void releasesWithTheSameKeyHaveDifferentClusterNames() {
 		List<MembershipProperties> members = new ArrayList<>();
 		for (List<String> releases : List.of(List.of("orders", "stock"), List.of("orders"))) {
@@ -128,6 +131,7 @@ class HelmChartTests {
 	}
 
 	@Test
+	@Verifies("kubernetes-address-reuse")
 	void applicationsOfOneClusterShareNameKeySeedsAndNetworkPolicy() {
 		install("orders", "replicas=1", "cluster=shop");
 		install("stock", "replicas=1", "cluster=shop");
@@ -324,6 +328,7 @@ class HelmChartTests {
 	}
 
 	@Test
+	@Verifies("kubernetes-key")
 	void theKeySurvivesUpgradeRollbackAndReinstallation() {
 		install("orders", "replicas=1");
 		pods("orders", 1);
@@ -357,6 +362,7 @@ class HelmChartTests {
 	}
 
 	@Test
+	@Verifies("kubernetes-termination")
 	void thePlainManifestIsUpToDate() throws IOException {
 		assertThat(Files.readString(FOLDER.resolve("orders.yaml"))).as("orders.yaml; regenerate it with render.sh")
 			.isEqualTo(ProgramResult.of("bash", FOLDER.resolve("render.sh").toString()).output());

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.membership.spring.internal.properties.MembershipProperties;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,7 @@ class KubernetesTests {
 	}
 
 	@Test
+	@Verifies("kubernetes-termination")
 	void aPodHasTimeForThePreStopDelayTheGracefulShutdownAndTheLeave() {
 		Duration shutdown = new LifecycleProperties().getTimeoutPerShutdownPhase();
 		Duration leave = bound(new StandardEnvironment()).leave().timeout();

@@ -19,6 +19,7 @@ import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.membership.spring.internal.handler.HandlerLoggingScope;
 import io.membership.spring.internal.lifecycle.MembershipLeaveLifecycle;
+import io.membership.testing.Verifies;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -165,6 +166,7 @@ class ModuleArchitectureTests {
 	}
 
 	@Test
+	@Verifies("security-endpoints-off")
 	void noEndpointIsWritableByDefault() {
 		assertThat(classes).filteredOn((type) -> type.isMetaAnnotatedWith(Endpoint.class))
 			.isNotEmpty()
@@ -175,6 +177,7 @@ class ModuleArchitectureTests {
 	}
 
 	@Test
+	@Verifies("security-no-serialization")
 	void nothingReadsSerializedObjectsOrWritesToTheStandardStreams() {
 		NO_CLASSES_SHOULD_ACCESS_STANDARD_STREAMS.check(classes);
 		noClasses().should().dependOnClassesThat().areAssignableTo(ObjectInputStream.class).check(classes);

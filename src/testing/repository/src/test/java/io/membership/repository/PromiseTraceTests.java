@@ -4,60 +4,73 @@ import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
-/** The documents name tests that exist, and {@code .ci/run} runs those for promises. */
+/**
+ * Each promise is an anchor in a document, which its tests name in
+ * {@link io.membership.testing.Verifies}.
+ */
 @Tag("checks")
 class PromiseTraceTests {
 
 	private static final Path ROOT = Path.of("../../..");
 
+	private static final String GUARANTEES = "src/docs/reference/guarantees.md";
+
+	private static final String BOUNDS = "src/docs/internals/memory-bounds.md";
+
+	private static final String THREAT_MODEL = "SECURITY.md";
+
+	private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\"></a>");
+
+	/** The groups are the annotation's value and the name of the method. */
+	private static final Pattern VERIFIES = Pattern.compile("(?ms)^\\t+@Verifies\\(([^)]*)\\).*?\\bvoid (\\w+)\\(");
+
+	private static final Pattern LITERAL = Pattern.compile("[^\\s\"{},]+");
+
 	private static final Pattern TEST = Pattern.compile("`(\\w+)#(\\w+)`");
 
 	private static final Pattern EXCLUDED = Pattern.compile("@Tag\\(\"slow\"\\)|@Disabled\\b");
 
-	/** Compares only the counts, so that a guarantee can be reworded freely. */
 	@Test
-	void eachSectionHasOneRowOfTestsPerGuarantee() {
-		assertThat(countBySection("internals/guarantee-tests.md")).as("rows in guarantee-tests.md")
-			.isNotEmpty()
-			.containsExactlyInAnyOrderEntriesOf(countBySection("reference/guarantees.md"));
+	void everyGuaranteeAttackerAndBoundHasAnAnchor() {
+		Stream<String> bullets = read(GUARANTEES).lines().filter((line) -> line.startsWith("- "));
+		Stream<String> rows = Stream.of(GUARANTEES, THREAT_MODEL, BOUNDS).flatMap(PromiseTraceTests::tableRows);
+		assertThat(Stream.concat(bullets, rows)).isNotEmpty()
+			.filteredOn(ANCHOR.asPredicate().negate())
+			.as("promises without an anchor")
+			.isEmpty();
+		assertThat(promises()).doesNotHaveDuplicates();
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "internals/guarantee-tests.md", "internals/security-tests.md" })
-	void everyRowNamesTestsThatExistAndAreNotSlow(String document) {
-		List<Path> sources = findJavaFiles(ROOT.toFile()).toList();
-		List<String> cells = rowsOf(readDocument(document)).stream()
-			.map((row) -> row.get(row.size() - 1))
-			.filter((tests) -> !tests.equals("The JDK's bound"))
-			.toList();
-		assertThat(cells).isNotEmpty().allSatisfy((tests) -> {
-			assertThat(tests.split(", ")).allMatch(TEST.asMatchPredicate());
-			assertThat(TEST.matcher(tests)
-				.results()
-				.filter((test) -> sources.stream()
-					.noneMatch((file) -> file.endsWith(test.group(1) + ".java") && runsInCi(file, test.group(2))))
-				.map(MatchResult::group)).as("tests that do not exist or do not run in CI").isEmpty();
-		});
+	@Test
+	void everyPromiseHasATestThatRunsInCi() {
+		List<String> verified = claims().stream().filter(Claim::runsInCi).map(Claim::promise).toList();
+		assertThat(promises()).filteredOn((promise) -> !verified.contains(promise))
+			.as("promises that no test names in @Verifies, or only one that is slow or disabled")
+			.isEmpty();
+	}
+
+	@Test
+	void everyAnnotationNamesAPromiseThatExists() {
+		List<String> promises = promises();
+		assertThat(claims()).filteredOn((claim) -> !promises.contains(claim.promise()))
+			.as("tests whose promise has no anchor")
+			.isEmpty();
 	}
 
 	@Test
 	void everyTestThatTheAlgorithmsPageNamesExists() {
 		List<Path> sources = findJavaFiles(ROOT.toFile()).toList();
-		assertThat(TEST.matcher(readDocument("internals/algorithms.md")).results()).isNotEmpty()
+		assertThat(TEST.matcher(read("src/docs/internals/algorithms.md")).results()).isNotEmpty()
 			.allSatisfy((test) -> assertThat(sources).filteredOn((file) -> file.endsWith(test.group(1) + ".java"))
 				.as(test.group())
 				.anyMatch((file) -> contentOf(file.toFile(), StandardCharsets.UTF_8)
@@ -71,42 +84,53 @@ class PromiseTraceTests {
 			.filter((file) -> file.toString().endsWith(".java"));
 	}
 
-	private static boolean runsInCi(Path source, String method) {
+	private static List<String> promises() {
+		return Stream.of(GUARANTEES, THREAT_MODEL, BOUNDS, "src/docs/guides/security.md")
+			.flatMap((document) -> ANCHOR.matcher(read(document)).results())
+			.map((anchor) -> anchor.group(1))
+			.toList();
+	}
+
+	private static List<Claim> claims() {
+		return findJavaFiles(ROOT.toFile()).flatMap(PromiseTraceTests::claimsIn).toList();
+	}
+
+	private static Stream<Claim> claimsIn(Path source) {
 		String text = contentOf(source.toFile(), StandardCharsets.UTF_8);
-		String ofMethod = annotationsOf("void " + method + "(", text);
-		String all = ofMethod + annotationsOf("class " + source.getFileName().toString().replace(".java", ""), text);
+		return VERIFIES.matcher(text)
+			.results()
+			.flatMap((method) -> LITERAL.matcher(method.group(1))
+				.results()
+				.map(MatchResult::group)
+				.map((promise) -> new Claim(promise, source.getFileName() + "#" + method.group(2),
+						runsInCi(source, text, method.end()))));
+	}
+
+	private static boolean runsInCi(Path source, String text, int method) {
+		String ofMethod = annotationsBefore(method, text);
+		String type = "class " + source.getFileName().toString().replace(".java", "");
+		String all = ofMethod + annotationsBefore(text.indexOf(type), text);
 		// these modules are not part of the default build, so only a tag selects a test
 		boolean selected = !source.startsWith(ROOT.resolve("src/testing/compatibility")) || all.contains("@Tag(");
 		return ofMethod.matches("(?s).*@(\\w*Test\\w*|Property)\\b.*") && selected && !EXCLUDED.matcher(all).find();
 	}
 
 	/** The formatter puts a blank line before each declaration's annotations. */
-	private static String annotationsOf(String declaration, String source) {
-		int end = source.indexOf(declaration);
-		return (end < 0) ? "" : source.substring(source.lastIndexOf("\n\n", end), end);
+	private static String annotationsBefore(int declaration, String source) {
+		return source.substring(source.lastIndexOf("\n\n", declaration), declaration);
 	}
 
-	/** Counts bullets and table rows. Rows about the same subject count once. */
-	private static Map<String, Long> countBySection(String document) {
-		String withoutLinks = readDocument(document).replaceAll("\\[([^]]*)]\\([^)]*\\)", "$1");
-		return Stream.of(withoutLinks.split("(?m)^## "))
-			.skip(1)
-			.collect(Collectors.toMap((section) -> section.lines().findFirst().orElseThrow(),
-					(section) -> section.lines().filter((line) -> line.startsWith("- ")).count()
-							+ rowsOf(section).stream().map((row) -> row.get(0)).distinct().count()));
+	/** Omits the headers. */
+	private static Stream<String> tableRows(String document) {
+		return read(document).replaceAll("(?m)^\\|.*\\n\\| ---.*$", "").lines().filter((line) -> line.startsWith("| "));
 	}
 
-	/** Returns the cells of each table row, without the headers. */
-	private static List<List<String>> rowsOf(String markdown) {
-		return markdown.replaceAll("(?m)^\\|.*\\n\\| ---.*$", "")
-			.lines()
-			.filter((line) -> line.startsWith("| "))
-			.map((line) -> Stream.of(line.substring(1).split("\\|")).map(String::strip).toList())
-			.toList();
+	private static String read(String document) {
+		return contentOf(ROOT.resolve(document).toFile(), StandardCharsets.UTF_8);
 	}
 
-	private static String readDocument(String name) {
-		return contentOf(ROOT.resolve("src/docs").resolve(name).toFile(), StandardCharsets.UTF_8);
+	private record Claim(String promise, String test, boolean runsInCi) {
+
 	}
 
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 import io.membership.testing.UntrustedText;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ class UntrustedTextTests {
 
 	@ParameterizedTest
 	@MethodSource("io.membership.repository.PublishedModulesTests#modules")
+	@Verifies("security-untrusted-text")
 	void textFromOtherMembersIsEscapedBeforeItIsLoggedOrThrown(Path module) {
 		assertThat(UntrustedText.findUnescapedUses(module.resolve("src/main/java"), CARRIERS.asMatchPredicate()))
 			.isEmpty();

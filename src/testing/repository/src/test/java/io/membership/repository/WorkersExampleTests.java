@@ -14,6 +14,7 @@ import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.event.MemberEvent;
 import io.membership.testing.DocumentExamples;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,7 @@ class WorkersExampleTests {
 
 	@Tag("ci")
 	@Test
+	@Verifies("member-events-list")
 	void theListFollowsTagsShutdownsCrashesAndRestarts(@TempDir Path classes) throws Exception {
 		try (URLClassLoader loader = DocumentExamples.load(classes, "Workers")) {
 			Class<?> example = loader.loadClass("Workers");

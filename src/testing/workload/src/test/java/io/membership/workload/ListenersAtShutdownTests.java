@@ -33,6 +33,7 @@ import io.membership.testing.JavaCommand;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -87,6 +88,7 @@ class ListenersAtShutdownTests {
 
 	@ParameterizedTest
 	@EnumSource
+	@Verifies("shutdown-listeners")
 	void theMemberStaysInTheClusterUntilARunningListenerHasFinished(Kind kind) {
 		Application application = start();
 		ClusterTemplate cluster = application.context.getBean(ClusterTemplate.class);
@@ -105,6 +107,7 @@ class ListenersAtShutdownTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "MEMBER_EVENT", "REMOTE_EVENT", "ON_QUERY" })
+	@Verifies("shutdown-listeners")
 	void aListenerThatOutlastsTheWaitCausesOneWarning(Kind kind) {
 		Application application = start("spring.lifecycle.timeout-per-shutdown-phase=3s");
 		runInListener(application, kind, () -> blockUntil(this.release, "the release"));

@@ -19,6 +19,7 @@ import io.membership.testing.Eventually;
 import io.membership.testing.Ports;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ class ModuleLifecycleTests {
 		.withProperties("membership.join=127.0.0.1:" + this.seedPort);
 
 	@Test
+	@Verifies("member-events-startup")
 	void everyKindOfListenerGetsWhatIsSentWhileTheStartupWaitsForMembers() {
 		ConfigurableApplicationContext seed = this.applications.startAlone("seed",
 				"membership.bind-port=" + this.seedPort);

@@ -29,6 +29,7 @@ import io.membership.testing.RequiresProgram;
 import io.membership.testing.RequiresVirtualNetwork;
 import io.membership.testing.TestCertificates;
 import io.membership.testing.TestProcess;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,6 +104,7 @@ class ResourceExhaustionTests {
 	}
 
 	@Test
+	@Verifies("resource-shortage")
 	void everyFeatureWorksAfterTwentySecondsWithoutThreads() throws Exception {
 		assertRecoveryFromThreadShortage(true);
 	}
@@ -114,6 +116,7 @@ class ResourceExhaustionTests {
 	}
 
 	@Test
+	@Verifies("resource-shortage")
 	void everyFeatureWorksAfterTwentySecondsWithoutFileDescriptors() throws Exception {
 		assertRecoveryFromFileDescriptorShortage(false);
 	}

@@ -6,6 +6,7 @@ import java.net.ServerSocket;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.Ports;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -70,6 +71,7 @@ class AgentFailureAnalysisTests {
 	}
 
 	@Test
+	@Verifies("encryption-configured")
 	void anEmptyRpcKeyDoesNotTurnOffAuthentication(CapturedOutput output) {
 		assertThatThrownBy(() -> this.applications.run("membership.rpc.enabled=true",
 				"membership.rpc.address=127.0.0.1:0", "membership.rpc.auth-key="));

@@ -18,6 +18,7 @@ import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.Eventually;
 import io.membership.testing.JavaCommand;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -46,6 +47,7 @@ class AgentIntegrationTests {
 		.withProperties("membership.profile=local");
 
 	@Test
+	@Verifies("security-rpc")
 	void theRpcServerIsDisabledByDefault() {
 		assertThat(this.applications.start("quiet").getBean(AgentLifecycle.class).server()).isNull();
 	}

@@ -2,6 +2,7 @@ package io.membership.agent.internal;
 
 import java.util.stream.LongStream;
 
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class AnswerableQueriesTests {
 
 	@Test
+	@Verifies("security-bounded-queues")
 	void onlyTheLatestLargeQueriesAreKeptForAnAnswer() {
 		AnswerableQueries shown = new AnswerableQueries();
 		FakeQuery large = new FakeQuery(1, "report", new byte[1_000_000]);

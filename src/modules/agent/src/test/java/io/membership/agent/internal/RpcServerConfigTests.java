@@ -3,6 +3,7 @@ package io.membership.agent.internal;
 import java.net.InetSocketAddress;
 
 import io.membership.ConfigException;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class RpcServerConfigTests {
 
 	@Test
+	@Verifies("security-rpc")
 	void anAddressThatOthersCanReachNeedsAKey() {
 		InetSocketAddress open = new InetSocketAddress("0.0.0.0", 7373);
 		for (String none : new String[] { null, "" }) {

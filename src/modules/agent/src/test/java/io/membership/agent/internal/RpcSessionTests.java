@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -114,6 +115,7 @@ class RpcSessionTests {
 	}
 
 	@Test
+	@Verifies("security-rpc")
 	void manyConnectionsFromOneAddressGuessNoFasterThanOne() {
 		RpcContext context = contextAfterTooManyWrongKeys();
 		List<TestSession> connections = Stream.generate(() -> new TestSession(context).handshake()).limit(40).toList();

@@ -8,6 +8,7 @@ import io.membership.testing.PrivateNetwork;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.Requirement;
 import io.membership.testing.RequiresProgram;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +34,7 @@ class MdnsInteropTests {
 	}
 
 	@Test
+	@Verifies("bound-mdns-datagrams")
 	void aHostOnTheLinkFillsNeitherTheHeapNorTheLog() {
 		assertSucceeds(JavaCommand.of("-Xmx32m", "-XX:+ExitOnOutOfMemoryError", "-cp", CLASS_PATH,
 				MdnsFloodScenario.class.getName()));

@@ -9,6 +9,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.membership.spring.internal.lifecycle.MembershipJoinException;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ class RefusalCheckTests {
 				() -> (config) -> config.withSeeds((seeds) -> seeds.withGrace(Duration.ofMillis(100))));
 
 	@Test
+	@Verifies("startup-refusal")
 	void aRefusedApplicationDoesNotStart() {
 		this.runner.run((old) -> joining(old).withPropertyValues("membership.cluster-name=shpo")
 			.run((context) -> assertThat(context).getFailure()

@@ -17,6 +17,7 @@ import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.spring.internal.spi.PayloadConverter;
 import io.membership.testing.GoldenVectors;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,6 +32,7 @@ class EventFormatTests implements MessageChannel.Receiver {
 			List.of(RemoteEvent.class.getPackageName()));
 
 	@Test
+	@Verifies("remote-events-format")
 	void fieldsCanBeAddedAndRemoved() throws WireException {
 		assertThat(decode(order("", "{\"productName\":\"tea\",\"removed\":{\"a\":[1]}}")).event())
 			.isEqualTo(new Order("tea", 0, false, Optional.empty()));
@@ -62,6 +64,7 @@ class EventFormatTests implements MessageChannel.Receiver {
 	}
 
 	@Test
+	@Verifies({ "delivery-remote-event", "remote-events-losses" })
 	void anEventThatCannotBeDecodedIsReportedAsLost() {
 		try (SimulatedApplications applications = new SimulatedApplications()) {
 			applications.start(0, MessageObserver.NONE);

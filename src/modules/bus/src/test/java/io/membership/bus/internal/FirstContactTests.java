@@ -15,6 +15,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.spring.internal.spi.PayloadConverter;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -49,6 +50,7 @@ class FirstContactTests implements MessageChannel.Receiver {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 5, 100, 2000 })
+	@Verifies("remote-events-shutdown")
 	void aJobThatEndsImmediatelyDeliversItsMessages(int millisUntilReachable, CapturedOutput output) {
 		MessageChannel channel = startJob();
 		channel.send(new byte[1]);
@@ -98,6 +100,7 @@ class FirstContactTests implements MessageChannel.Receiver {
 	}
 
 	@Test
+	@Verifies("remote-events-shutdown")
 	void aJobThatNeverJoinsWaitsForTheGracePeriodAndWarns(CapturedOutput output) {
 		MessageChannel channel = startJob();
 		channel.send(new byte[1]);
@@ -210,6 +213,7 @@ class FirstContactTests implements MessageChannel.Receiver {
 
 	@Test
 	@Tag("ci")
+	@Verifies("remote-events-shutdown")
 	void aClosingContextWaitsForItsSeedsAndThenForTheAcknowledgments() {
 		startJob();
 		this.world.members()

@@ -18,6 +18,7 @@ import io.membership.internal.spi.InternalCluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.testing.ExpectedError;
+import io.membership.testing.Verifies;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -58,6 +59,7 @@ class LatePublishingTests {
 	@ParameterizedTest
 	@EnumSource
 	@ExpectedError("The event loop")
+	@Verifies("remote-events-after-stop")
 	void aLateEventStaysLocalAndIsLoggedAndCounted(Stop stop, CapturedOutput output) {
 		this.runner.run((context) -> {
 			Cluster cluster = context.getBean(Cluster.class);
@@ -85,6 +87,7 @@ class LatePublishingTests {
 	@ParameterizedTest
 	@EnumSource
 	@ExpectedError("The event loop")
+	@Verifies("remote-events-after-stop")
 	void aTransactionThatOutlastsItsMemberCommits(Stop stop) {
 		this.runner.run((context) -> {
 			transactions().executeWithoutResult((status) -> {
@@ -97,6 +100,7 @@ class LatePublishingTests {
 	}
 
 	@Test
+	@Verifies("remote-events-after-stop")
 	void aReactiveTransactionThatOutlastsItsMemberCommits() {
 		List<String> steps = new CopyOnWriteArrayList<>();
 		this.runner.run((context) -> {
@@ -125,6 +129,7 @@ class LatePublishingTests {
 	}
 
 	@Test
+	@Verifies("remote-events-after-stop")
 	void aPublisherThatWaitsForRoomContinuesWhenTheMemberStops() throws Exception {
 		try (SimulatedApplications applications = new SimulatedApplications()) {
 			ApplicationContext sender = applications.start(0, MessageObserver.NONE);

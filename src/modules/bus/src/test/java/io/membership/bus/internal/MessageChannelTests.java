@@ -14,6 +14,7 @@ import io.membership.internal.spi.InternalCluster;
 import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,6 +61,7 @@ class MessageChannelTests {
 	}
 
 	@Test
+	@Verifies("faults-remote-event")
 	void aMemberThatWasCutOffForAlmostFiveMinutesGetsTheMessagesThatItMissed() {
 		form(4);
 		cutOffLast(true);
@@ -72,6 +74,7 @@ class MessageChannelTests {
 	}
 
 	@Test
+	@Verifies("delivery-reliable")
 	void aMemberThatWasCutOffForALongTimeLearnsThatItMissedMessages() {
 		form(4);
 		this.nodes.get(0).send("first");
@@ -183,6 +186,7 @@ class MessageChannelTests {
 	}
 
 	@Test
+	@Verifies("remote-events-shutdown")
 	void messagesThatAreQueuedAtCloseAreStillSent() {
 		form(3);
 		Node sender = this.nodes.get(0);
@@ -209,6 +213,7 @@ class MessageChannelTests {
 	}
 
 	@Test
+	@Verifies("faults-remote-event")
 	void aFullQueueIsAnErrorForThePublisherAndNeverBlocksTheEventLoop() {
 		form(2);
 		Node sender = this.nodes.get(0);

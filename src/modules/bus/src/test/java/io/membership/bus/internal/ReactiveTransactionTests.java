@@ -3,6 +3,7 @@ package io.membership.bus.internal;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ class ReactiveTransactionTests {
 
 	@ParameterizedTest
 	@CsvSource({ "commit,commit committed", "rollback,rollback", "failure,inDoubt" })
+	@Verifies("remote-events-transactions")
 	void anEventOfATransactionalEventPublisherFollowsTheOutcome(String outcome, String expected) {
 		TransactionalOperator.create(new Transactions(this.steps, outcome.equals("failure"))).execute((status) -> {
 			if (outcome.equals("rollback")) {

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import io.membership.bus.RemoteEvent;
 import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.testing.ExpectedError;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -69,6 +70,7 @@ class TransactionTests {
 	}
 
 	@Test
+	@Verifies("remote-events-transactions")
 	void eventsAreSentInOrderAfterTheCommitAndNeverAfterARollback() {
 		rollBack(Propagation.REQUIRED, () -> publish("rolled back"));
 		commit(Propagation.REQUIRED, () -> {
@@ -249,6 +251,7 @@ class TransactionTests {
 	}
 
 	@Test
+	@Verifies("caches-transactions")
 	void anEvictionIsRepeatedBeforeTheEventsOfItsTransaction() {
 		commit(Propagation.REQUIRED, () -> {
 			publish("a");
@@ -322,6 +325,7 @@ class TransactionTests {
 	}
 
 	@Test
+	@Verifies("remote-events-losses")
 	void theEventsOfACommitWithAnUnknownOutcomeAreReportedAsLost() {
 		assertThatExceptionOfType(TransactionSystemException.class)
 			.isThrownBy(() -> commit(Propagation.REQUIRED, () -> {
@@ -347,6 +351,7 @@ class TransactionTests {
 	}
 
 	@Test
+	@Verifies("remote-events-losses")
 	void anEventThatCannotBeQueuedAfterTheCommitIsReportedAsLost() {
 		String large = "x".repeat(600_000);
 		commit(Propagation.REQUIRED, () -> {

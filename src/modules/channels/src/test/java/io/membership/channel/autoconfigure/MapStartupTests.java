@@ -20,6 +20,7 @@ import io.membership.channel.ReplicatedMapEvent;
 import io.membership.channel.ReplicatedMaps;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -64,6 +65,7 @@ class MapStartupTests {
 	}
 
 	@Test
+	@Verifies("maps-startup")
 	void everyReadBeforeTheFetchThrowsAndInspectionDoesNot() {
 		List<Runnable> reads = new ArrayList<>();
 		ConfigurableApplicationContext context = start("first", (bean) -> {
@@ -173,6 +175,7 @@ class MapStartupTests {
 	}
 
 	@Test
+	@Verifies("maps-startup")
 	void listenersBeginAfterTheLifecyclesAndHaveTheFetchedEntriesAtReadiness() {
 		start("first", (bean) -> bean.maps.create("flags", String.class, () -> entries(5000)));
 		Bean second = start("second", (bean) -> {

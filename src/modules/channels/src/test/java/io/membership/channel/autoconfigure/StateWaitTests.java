@@ -14,6 +14,7 @@ import io.membership.channel.StateChannelConfig;
 import io.membership.gossip.Membership;
 import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -50,6 +51,7 @@ class StateWaitTests {
 
 	@ParameterizedTest
 	@CsvSource({ "bean, true", "lifecycle, true", "runner, false", "ready, false" })
+	@Verifies("delivery-state")
 	void aChannelHasItsStateBeforeWorkIsLetIn(String openedIn, boolean beforeWebServer) {
 		this.old.words.add("old");
 		start("old", this.old, "serf");

@@ -30,6 +30,7 @@ import io.membership.discovery.internal.registration.ServiceDiscoveryLifecycle;
 import io.membership.discovery.internal.registration.ServiceRegistrationLifecycle;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +86,7 @@ class RoutingControlTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Blocking.class, Reactive.class })
+	@Verifies("discovery-selectors")
 	void aSelectorAppliesToAnotherRegistryAndOutranksTheZone(Class<?> supplier) {
 		start(SELECTOR + "default=env=staging", SELECTOR + "orderservice=env=shared", "membership.tags.zone=east");
 		this.context.getBean(LoadBalancerClientFactory.class)
@@ -144,6 +146,7 @@ class RoutingControlTests {
 	}
 
 	@Test
+	@Verifies("discovery-status")
 	void theWorstOfHealthStatusAndMaintenanceIsPublished() {
 		start();
 		MembershipServiceRegistry registry = this.context.getBean(MembershipServiceRegistry.class);

@@ -30,6 +30,7 @@ import io.membership.gossip.SeedProvider;
 import io.membership.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import jakarta.servlet.http.HttpServletResponse;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,7 @@ class ServiceLifecycleTests {
 		.withProperties("spring.application.name=${membership.node-name}", "server.address=127.0.0.1", "server.port=0");
 
 	@Test
+	@Verifies("discovery-startup")
 	void anApplicationHasTheCatalogBeforeItsWebServerStarts() {
 		startRepeatedly(2);
 	}
@@ -96,12 +98,14 @@ class ServiceLifecycleTests {
 	}
 
 	@Test
+	@Verifies("discovery-startup")
 	void anApplicationWhoseSeedsAreDownStartsAsTheFirstOfItsCluster() {
 		ConfigurableApplicationContext shop = this.applications.start("shop", "membership.join=127.0.0.1:1");
 		assertThat(shop.getBean(ClusterRuntime.class).node().memberlist().arrivalState()).isEqualTo(ArrivalState.FIRST);
 	}
 
 	@Test
+	@Verifies("discovery-startup")
 	void startupWaitsUntilTheSearchForTheClusterHasEnded() {
 		AtomicBoolean failed = new AtomicBoolean();
 		SeedProvider failingOnce = () -> {
@@ -177,6 +181,7 @@ class ServiceLifecycleTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "readiness", "traffic" })
+	@Verifies("discovery-unhealthy")
 	void anInstanceFollowsItsHealthGroupAndItsLiveness(String group) {
 		ConfigurableApplicationContext stock = this.applications.withWebServer()
 			.start("stock", "management.endpoint.health.group." + group + ".include=readinessState,database,cluster",

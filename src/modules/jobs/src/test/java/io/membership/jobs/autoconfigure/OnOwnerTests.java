@@ -32,6 +32,7 @@ import io.membership.testing.OptionalDependencyUser;
 import io.membership.testing.Ports;
 import io.membership.testing.RequiresGoMemberlist;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Tag;
@@ -202,12 +203,14 @@ class OnOwnerTests {
 	}
 
 	@Test
+	@Verifies("jobs-shutdown")
 	void aRunIsInterruptedAfterOneShutdownTimeoutWhileItsMemberStillOwnsTheJob() {
 		assertThatARunIsInterruptedBeforeTheLeave("serf");
 	}
 
 	@Test
 	@Tag("ci")
+	@Verifies("jobs-shutdown")
 	void aMemberThatCannotAnnounceItsLeaveAlsoStaysUntilItsRunIsInterrupted() {
 		assertThatARunIsInterruptedBeforeTheLeave("memberlist");
 	}
@@ -245,6 +248,7 @@ class OnOwnerTests {
 	}
 
 	@Test
+	@Verifies("jobs-method-requirements")
 	void aGuardedMethodThatNoProxyCanGuardIsRefused(CapturedOutput output) {
 		assertThatThrownBy(() -> this.applications.withSources(Final.class).start("one")).isNotNull();
 		assertThat(output).contains("APPLICATION FAILED TO START").contains("is final, private or static");

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.PrometheusQuery;
 import io.membership.testing.RequiresProgram;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ class AlertRuleTests {
 
 	@Test
 	@RequiresProgram("promtool")
+	@Verifies("security-key-warnings")
 	void everyAlertFiresWhenItShouldAndAHealthyClusterIsQuiet() {
 		run("test", "rules", "alerts-test.yml");
 	}

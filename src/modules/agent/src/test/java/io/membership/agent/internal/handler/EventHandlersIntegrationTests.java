@@ -18,6 +18,7 @@ import io.membership.spring.event.UserEvent;
 import io.membership.testing.JavaCommand;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +81,7 @@ class EventHandlersIntegrationTests {
 	}
 
 	@Test
+	@Verifies("security-bounded-queues")
 	void onlyMatchingEventsAreQueuedAndTheirLossIsLogged() {
 		startBusyScript("user:first,user:wanted");
 		String listener = "listener that runs the event handler scripts";

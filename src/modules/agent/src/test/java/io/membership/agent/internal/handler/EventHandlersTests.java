@@ -30,6 +30,7 @@ import io.membership.testing.JavaCommand;
 import io.membership.testing.Json;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.TestProcess;
+import io.membership.testing.Verifies;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -110,6 +111,7 @@ class EventHandlersTests {
 	}
 
 	@Test
+	@Verifies("security-scripts")
 	void nothingFromTheNetworkIsEverRun() throws IOException {
 		assertThatHostileTextIsOnlyData(
 				handlers(DIRECT, "*=" + program("record-variables '' record stdin: record-input record end.")));
@@ -117,6 +119,7 @@ class EventHandlersTests {
 
 	@Test
 	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the shell property requires /bin/sh")
+	@Verifies("security-scripts")
 	void aShellInterpretsTheScriptButNothingFromTheNetwork() throws IOException {
 		assertThatHostileTextIsOnlyData(handlers(SHELL,
 				"*={ env; echo stdin:; cat; : \"$SERF_USER_EVENT\"; echo end.; } >> " + quoted(this.out.toString())));

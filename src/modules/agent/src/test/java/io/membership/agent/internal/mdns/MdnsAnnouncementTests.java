@@ -16,6 +16,7 @@ import io.membership.testing.JavaCommand;
 import io.membership.testing.PrivateNetwork;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.Requirement;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
@@ -37,11 +38,13 @@ class MdnsAnnouncementTests {
 			+ " && ip address add 10.1.0.2/32 dev lo && ip address add 10.1.1.2/32 dev lo && exec \"$@\"";
 
 	@Test
+	@Verifies("bound-mdns-responses")
 	void onlyTheSubnetOfTheInterfaceIsAnswered() {
 		assertSucceeds("subnet");
 	}
 
 	@Test
+	@Verifies("bound-mdns-responses")
 	void unicastResponsesAreLimited() {
 		assertSucceeds("unicast");
 	}

@@ -18,6 +18,7 @@ import ch.qos.logback.classic.Level;
 import io.membership.gossip.CidrBlock;
 import io.membership.testing.Eventually;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -126,6 +127,7 @@ class MdnsResponderTests {
 	@ParameterizedTest
 	@CsvSource({ "10.1.0.254, true", "fd00::2, true", "fe80::2%2, true", "10.1.1.2, false", "127.0.0.1, false",
 			"0.0.0.0, false", "169.254.0.2, false", "fd00:1::2, false", "fe80::2%3, false" })
+	@Verifies("bound-mdns-responses")
 	void onlyASourceOnTheLinkIsAnswered(String source, boolean answered) {
 		for (int port : List.of(5353, 51904)) {
 			assertThat(respond(SERF_QUERY, new InetSocketAddress(source, port)) != null).isEqualTo(answered);
@@ -141,6 +143,7 @@ class MdnsResponderTests {
 	}
 
 	@Test
+	@Verifies("bound-mdns-responses")
 	void atMostOneResponsePerSecondIsMulticast() {
 		assertThat(countResponses(100, MULTICAST_QUERIER)).isOne();
 		advance(Duration.ofMillis(999));
@@ -151,6 +154,7 @@ class MdnsResponderTests {
 	}
 
 	@Test
+	@Verifies("bound-mdns-responses")
 	void unicastResponsesAreLimitedForAllSourcesTogether() {
 		assertThat(countResponses(1000, LEGACY_QUERIER)).isEqualTo(600);
 		assertThat(countResponses(1000, new InetSocketAddress("10.1.0.3", 1024))).isZero();
@@ -186,6 +190,7 @@ class MdnsResponderTests {
 	}
 
 	@Test
+	@Verifies("bound-mdns-datagrams")
 	void badDatagramsLogNothingAndClosingEndsTheThread() throws IOException {
 		InetAddress loopback = InetAddress.getLoopbackAddress();
 		DatagramChannel channel = DatagramChannel.open().bind(new InetSocketAddress(loopback, 0));

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -83,6 +84,7 @@ class MdnsTests {
 	}
 
 	@Test
+	@Verifies("bound-mdns-seeds")
 	void aLookupKeepsAtMost512SeedsBesidesItsOwnAddress() {
 		InetAddress sender = InetAddress.getLoopbackAddress();
 		InetSocketAddress own = new InetSocketAddress(sender, 1);

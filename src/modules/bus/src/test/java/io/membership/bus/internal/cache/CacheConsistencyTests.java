@@ -12,6 +12,7 @@ import io.membership.MemberChange;
 import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -144,6 +145,7 @@ class CacheConsistencyTests {
 	}
 
 	@Test
+	@Verifies("caches-scopes")
 	void anotherApplicationKeepsItsCacheOfTheSameName() {
 		Shops.Shop other = join("other", "billing", new CaffeineCacheManager());
 		other.price(0);
@@ -157,6 +159,7 @@ class CacheConsistencyTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "leave", "crash", "restart" })
+	@Verifies("caches-scopes")
 	void aMemberOfAnotherApplicationComesAndGoesWithoutClearingAnything(String end) {
 		this.one.price(0);
 		Shops.Shop other = join("other", "billing", new CaffeineCacheManager());
@@ -197,6 +200,7 @@ class CacheConsistencyTests {
 	}
 
 	@Test
+	@Verifies("caches-updates")
 	void cachePutKeepsTheNewValueAndEvictsOnTheOtherMembers() {
 		this.two.price(0);
 		this.shops.inTransaction(true, () -> this.one.prices().raiseAndPut(KEY, Shops.NOTHING));
@@ -237,6 +241,7 @@ class CacheConsistencyTests {
 	}
 
 	@Test
+	@Verifies("caches-loads")
 	void valuesOfATransactionThatRollsBackAreNotKept() {
 		this.shops.inTransaction(false, () -> {
 			this.one.prices().raiseAndPut(KEY, Shops.NOTHING);
@@ -249,6 +254,7 @@ class CacheConsistencyTests {
 	}
 
 	@Test
+	@Verifies("caches-loads")
 	void aLoadThatWasOvertakenByAnEvictionIsNotKept() {
 		assertThat(this.two.prices().get(KEY, () -> {
 			raiseElsewhere();
@@ -371,6 +377,7 @@ class CacheConsistencyTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Verifies("caches-missed-evictions")
 	void theCrashOfASenderWithAnUnsentEvictionClearsTheCache(boolean restart) {
 		this.shops.settle();
 		this.two.price(0);
@@ -387,6 +394,7 @@ class CacheConsistencyTests {
 	}
 
 	@Test
+	@Verifies("caches-missed-evictions")
 	void coalescingDoesNotHideTheRestartOfASenderWithAnUnsentEviction() {
 		SimulatedCluster coalescing = SimulatedCluster.of(2)
 			.seed(1)
@@ -417,6 +425,7 @@ class CacheConsistencyTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Verifies("caches-missed-evictions")
 	void aJobThatRanWhileAMemberWasCutOffOrPausedLeavesNoStaleEntry(boolean pause) {
 		if (pause) {
 			this.two.price(0);
@@ -440,6 +449,7 @@ class CacheConsistencyTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 4, 280 })
+	@Verifies("caches-missed-evictions")
 	void aChangeByATaskThatOutlastsItsMemberLeavesNoStaleEntry(int seconds) {
 		this.one.events().stop(Shops.NOTHING);
 		this.one.member().stop();

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import io.membership.testing.agents.SimulatedAgents;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CacheFaultTests {
 
 	@Test
+	@Verifies("caches-agree")
 	void everyCacheAgreesWithTheDatabaseAfterConcurrentWritesRestartsAndPartitions() {
 		play(1);
 	}
@@ -37,6 +39,7 @@ class CacheFaultTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("serf-between-applications")
 	void everyCacheAgreesWithTheDatabaseAmongSerfAgents() {
 		playAmongAgents(1);
 	}

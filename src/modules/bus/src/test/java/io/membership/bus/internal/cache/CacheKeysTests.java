@@ -30,6 +30,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -81,6 +82,7 @@ class CacheKeysTests {
 	}
 
 	@Test
+	@Verifies("caches-no-class-loading")
 	void aTypeThatThisMemberHasNotUsedIsNeverCreated() {
 		for (Object key : List.of(new Product(1, "tea"), Size.SMALL)) {
 			List<String> encoded = this.sender.encode(key);

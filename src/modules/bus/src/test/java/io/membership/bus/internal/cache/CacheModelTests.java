@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ class CacheModelTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1, false", "2, false", "3, true", "4, true" })
+	@Verifies("caches-updates")
 	void noMemberKeepsAnOlderValue(long seed, boolean transactionAware) {
 		Random random = new Random(seed);
 		List<Shops.Shop> members = List.of(start(1, transactionAware), start(2, transactionAware));

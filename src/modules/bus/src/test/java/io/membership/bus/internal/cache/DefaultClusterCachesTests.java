@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.bus.internal.AfterCommit;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.Cache;
@@ -122,6 +123,7 @@ class DefaultClusterCachesTests {
 	}
 
 	@Test
+	@Verifies({ "delivery-remote-event", "caches-missed-evictions" })
 	void allEntriesAreEvictedWhenEventsWereLost() {
 		cache(this.manager).putIfAbsent("tea", 3);
 		this.manager.getCache("own").put("tea", 3);
@@ -152,6 +154,7 @@ class DefaultClusterCachesTests {
 	}
 
 	@Test
+	@Verifies("caches-updates")
 	void aPutByTheApplicationIsAnUpdateEvenAfterAMiss() {
 		Cache cache = cache(this.manager);
 		assertThat(cache.get("tea")).isNull();

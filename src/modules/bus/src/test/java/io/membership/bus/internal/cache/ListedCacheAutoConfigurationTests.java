@@ -8,6 +8,7 @@ import io.membership.bus.autoconfigure.MembershipRemoteEventsAutoConfiguration;
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.OptionalDependencyUser;
+import io.membership.testing.Verifies;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,7 @@ class ListedCacheAutoConfigurationTests {
 				"spring.cache.caffeine.spec=recordStats", "membership.remote-events.caches[0]=prices");
 
 	@Test
+	@Verifies("caches-scopes")
 	void listingACacheEnablesEvictionsAndKeepsItsMeters() {
 		this.runner.run((context) -> {
 			CaffeineCacheManager manager = context.getBean(CaffeineCacheManager.class);
@@ -68,6 +70,7 @@ class ListedCacheAutoConfigurationTests {
 	}
 
 	@Test
+	@Verifies("caches-scopes")
 	void theScopeCanBeShared() {
 		this.runner.withPropertyValues("membership.remote-events.cache-scope=billing")
 			.run((context) -> assertThat(List.of(evicts(context, "shop"), evicts(context, "billing")))

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.membership.bus.internal.TransactionManagerPostProcessor;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +67,7 @@ class PlainSpringParityTests {
 
 	@ParameterizedTest
 	@CsvSource({ "CACHE_FIRST,false", "CACHE_FIRST,true", "TRANSACTION_FIRST,false", "TRANSACTION_FIRST,true" })
+	@Verifies("caches-transactions")
 	void bothMembersServeTheCommittedPriceWheneverPlainSpringDoes(AdviceOrder order, boolean transactionAware) {
 		Supplier<CacheManager> managers = () -> transactionAware
 				? new TransactionAwareCacheManagerProxy(new CaffeineCacheManager()) : new CaffeineCacheManager();

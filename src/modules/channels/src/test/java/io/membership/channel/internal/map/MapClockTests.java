@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ class MapClockTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Verifies("maps-converge")
 	void aClockThatWasAYearAheadDoesNotReorderLaterWrites(boolean itsMemberWritesFirst) {
 		this.a.member.faults().stepWallClock(Duration.ofDays(365));
 		this.a.map.put("other", "v");

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 
 import io.membership.channel.ReplicatedMap;
 import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ class MapMemoryTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Verifies("maps-full")
 	void keysThatComeAndGoNeverFillAMapAndItsCopiesAgree(boolean expiring) {
 		for (int i = 0; i < 3 * CAPACITY; i++) {
 			MapNode writer = (i % 2 == 0) ? this.a : this.b;
@@ -90,6 +92,7 @@ class MapMemoryTests {
 	}
 
 	@Test
+	@Verifies("maps-removal")
 	void aFullMapKeepsItsNewestTombstonesAndAMapWithFewKeepsAll() {
 		ReplicatedMap<String> flags = this.a.maps.create("flags", String.class);
 		ReplicatedMap<String> otherFlags = this.b.maps.create("flags", String.class);

@@ -9,6 +9,7 @@ import java.util.Map;
 import io.membership.channel.ReplicatedMap;
 import io.membership.channel.internal.map.MapNode.Count;
 import io.membership.simulation.cluster.SimulatedCluster;
+import io.membership.testing.Verifies;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,7 @@ class MapValuesTests {
 	}
 
 	@Test
+	@Verifies("maps-undecodable")
 	void onlyAskingForAnUndecodableValueThrows() {
 		write("bad", "one");
 		Map<String, Count> view = this.counts.asMap();

@@ -26,6 +26,7 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.internal.spi.PayloadConverter;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class ReplicatedMapTests {
 	private Duration tombstoneTimeout = RETENTION;
 
 	@Test
+	@Verifies("maps-converge")
 	void eachChangeIsReplicatedAndReportedInOrder() {
 		Node a = new Node("a", null);
 		Node b = new Node("b", a);
@@ -85,6 +87,7 @@ class ReplicatedMapTests {
 	}
 
 	@Test
+	@Verifies("maps-converge")
 	void aLaterWriteWinsAlthoughItsClockIsBehind() {
 		Node a = new Node("a", null);
 		Node b = new Node("b", a);
@@ -97,6 +100,7 @@ class ReplicatedMapTests {
 	}
 
 	@Test
+	@Verifies("maps-removal")
 	void aTimeToLiveIgnoresClockSkewAndCountsFromTheWrite() {
 		Node a = new Node("a", null);
 		a.member.faults().stepWallClock(Duration.ofDays(1));
@@ -111,6 +115,7 @@ class ReplicatedMapTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "partition", "pause", "restart" })
+	@Verifies("maps-removal")
 	void removedAndExpiredKeysDoNotReturnAndTheirTombstonesAreCollected(String fault) throws IOException {
 		Node a = new Node("a", null);
 		Node b = new Node("b", a);
@@ -192,6 +197,7 @@ class ReplicatedMapTests {
 	}
 
 	@Test
+	@Verifies("maps-undecodable")
 	void aValueThatOneMemberCannotDecodeIsPresentAndStillPassedOn() {
 		Node a = new Node("a", null);
 		Node b = new Node("b", a);
@@ -223,6 +229,7 @@ class ReplicatedMapTests {
 	}
 
 	@Test
+	@Verifies("maps-full")
 	void aFullMapRefusesWritesButKeepsConcurrentOnesAndAllowsRemoval() {
 		this.memory = 8 << 20;
 		Node a = new Node("a", null);
@@ -284,6 +291,7 @@ class ReplicatedMapTests {
 	}
 
 	@Test
+	@Verifies("maps-removal")
 	void byDefaultARemovedKeyDoesNotReturnAfterItsHolderWasReaped() {
 		this.tombstoneTimeout = MapsProperties.of(new MockEnvironment()).tombstoneTimeout();
 		Node a = new Node("a", null);
@@ -301,6 +309,7 @@ class ReplicatedMapTests {
 	}
 
 	@Test
+	@Verifies("maps-full")
 	void entriesOfOtherMembersAreRefusedAtFourTimesTheLimit() {
 		MapState table = table(1000);
 		IntStream.range(0, 100).forEach((i) -> table.merge(entry("key-" + i, 1, "v")));
@@ -349,6 +358,7 @@ class ReplicatedMapTests {
 	}
 
 	@Test
+	@Verifies("maps-converge")
 	void loadersThatDisagreeConverge() {
 		Node a = new Node("a", null);
 		Node b = new Node("b", a);

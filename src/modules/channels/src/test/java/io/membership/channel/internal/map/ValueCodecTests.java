@@ -33,6 +33,7 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.internal.spi.PayloadConverter;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -82,6 +83,7 @@ class ValueCodecTests {
 
 	@ParameterizedTest
 	@MethodSource("changed")
+	@Verifies("maps-value-class")
 	void aValueThatWouldBeReadAsAnotherIsRefused(Type type, Object value) {
 		ReplicatedMap<Object> map = map(JSON, type);
 		assertThatIllegalArgumentException().isThrownBy(() -> map.put("k", value))
@@ -126,6 +128,7 @@ class ValueCodecTests {
 
 	@ParameterizedTest
 	@MethodSource("preserved")
+	@Verifies("maps-value-class")
 	void aValueThatKeepsItsMeaningIsAccepted(Type type, Object value) {
 		ReplicatedMap<Object> map = map(JSON, type);
 		map.put("k", value);

@@ -15,6 +15,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class ChannelMemoryTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 4 })
+	@Verifies("bound-state-exchanges")
 	void theDigestsOfReplayedExchangesStayWithinOneShareForAllChannels(int channels) {
 		List<State> states = open(BUDGET, channels);
 		flood(states, 30);
@@ -55,6 +57,7 @@ class ChannelMemoryTests {
 	}
 
 	@Test
+	@Verifies("bound-state-exchanges")
 	void aLargeDifferenceIsChargedWhileItIsComputedAndOnlyComputedIfItFits() {
 		List<State> states = open(BUDGET, 2);
 		State large = states.get(0);
@@ -92,6 +95,7 @@ class ChannelMemoryTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Verifies("bound-state-exchanges")
 	void aDigestStaysChargedBetweenThePartsOfADifference(boolean onEventLoop) {
 		start(BUDGET);
 		State state = new State(this.target, "parts", onEventLoop);

@@ -21,6 +21,7 @@ import io.membership.internal.spi.ArrivalException;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -122,6 +123,7 @@ class HandoverTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Verifies("delivery-state")
 	void aGracefulStopHandsOverWhatOnlyThisMemberHas(boolean broadcast) {
 		Node second = joined("second", CONFIG);
 		this.first.words.add(LARGE);

@@ -39,6 +39,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.Variations;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +111,7 @@ class StateChannelTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("faults-state")
 	void aChangeThatFindsTheSendQueueFullIsDeferredToAnExchange() {
 		this.settings = (config) -> config
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(16L << 20)));
@@ -129,6 +131,7 @@ class StateChannelTests {
 	}
 
 	@Test
+	@Verifies("faults-state")
 	void changesOnOneSideOfAPartitionReachTheOtherSoonAfterAMerge() {
 		form(10);
 		List<Node> others = new ArrayList<>();
@@ -172,6 +175,7 @@ class StateChannelTests {
 	}
 
 	@Test
+	@Verifies("delivery-state")
 	void aMemberThatOpensTheChannelLaterReceivesTheFullState() {
 		form(4);
 		this.nodes.get(0).add("old");
@@ -255,6 +259,7 @@ class StateChannelTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 20 })
+	@Verifies("bound-state-exchanges")
 	void aSlowStateSlowsDownTheSenderAndAStuckOneCatchesUpLater(int seconds) {
 		form(2);
 		this.nodes.get(1).member.faults().stickBlocking(Duration.ofSeconds(seconds));
@@ -458,6 +463,7 @@ class StateChannelTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Tag("ci")
+	@Verifies("bound-channel-responses")
 	void theResponsesToAReplayedRequestAreLimitedWhileTheyWaitToBeSent(boolean onLink) {
 		this.settings = (config) -> config
 			.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20)));

@@ -32,6 +32,7 @@ import io.membership.simulation.Network;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ class TopicTests {
 
 	@ParameterizedTest
 	@ValueSource(doubles = { 0, 0.02, 0.3 })
+	@Verifies("delivery-remote-event")
 	void messagesOfAnySizeFromSeveralSendersArriveOnceAndInOrder(double loss) {
 		start(4, 1, 0);
 		this.cluster.simulation()
@@ -178,6 +180,7 @@ class TopicTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 20, 600 })
+	@Verifies("delivery-reliable")
 	void afterAPartitionEachMessageIsDeliveredOrReportedAsLost(int seconds) {
 		start(3, 1, 0);
 		this.cluster.partition(get(2).member);
@@ -194,6 +197,7 @@ class TopicTests {
 
 	@ParameterizedTest
 	@CsvSource({ "3, 300", "10, 300", "30, 300", "3, 2000", "10, 2000", "30, 2000" })
+	@Verifies({ "faults-remote-event", "faults-state" })
 	void theReceiversCompleteTheLastMessagesOfASenderThatGoesSilent(int members, int size) {
 		for (long seed = 1; seed <= 5; seed++) {
 			start(members, seed, 0);
@@ -270,6 +274,7 @@ class TopicTests {
 	}
 
 	@Test
+	@Verifies("delivery-reliable")
 	void aRestartedMemberGetsNoMessageThatWasMeantForItsPreviousRun() {
 		start(3, 1, 0);
 		get(0).send(1, 10);
@@ -337,6 +342,7 @@ class TopicTests {
 	}
 
 	@Test
+	@Verifies("security-replays")
 	void replayedPacketsCauseNoDeliveryAndAtMostOnePacketEach() {
 		start(3, 1, 0);
 		Map<byte[], InetSocketAddress> recorded = new LinkedHashMap<>();
@@ -450,6 +456,7 @@ class TopicTests {
 	@ParameterizedTest
 	@CsvSource({ "all, false, 0, 0", "all, false, 0.1, 0", "all, true, 0, 0", "one, false, 0, 0", "one, true, 0.05, 0",
 			"all, false, 0, 200", "one, false, 0, 200" })
+	@Verifies("delivery-reliable")
 	void aBacklogArrivesWithoutTcpAndIpFragments(String receivers, boolean cut, double loss, int deliveredBefore) {
 		start(3, 1, 16 << 20);
 		Network network = this.cluster.simulation().network();

@@ -13,6 +13,7 @@ import java.util.Set;
 
 import io.membership.testing.DocumentExamples;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import jakarta.servlet.http.HttpServlet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +74,7 @@ class ConsoleSecurityTests {
 			"SERVLET, /manage, management.endpoints.web.base-path=/manage",
 			"SERVLET, /actuator, management.server.port=0", "REACTIVE, /app/actuator, spring.webflux.base-path=/app",
 			"REACTIVE, /actuator, management.server.port=0" })
+	@Verifies("security-filter-chain")
 	void noSpellingOfAPathReachesTheConsoleWithoutALogin(WebApplicationType type, String base, String property)
 			throws Exception {
 		ConfigurableApplicationContext application = start(type, property);
@@ -92,6 +94,7 @@ class ConsoleSecurityTests {
 	}
 
 	@Test
+	@Verifies("security-filter-chain")
 	void aFormInTheBrowserOfAnOperatorCannotCallAnOperationWithoutABody() throws Exception {
 		ConfigurableApplicationContext application = start(WebApplicationType.SERVLET, "server.port=0");
 		String port = application.getEnvironment().getProperty("local.server.port");

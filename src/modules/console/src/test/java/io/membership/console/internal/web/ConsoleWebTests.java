@@ -24,6 +24,7 @@ import io.membership.spring.autoconfigure.actuate.MembershipEndpointAutoConfigur
 import io.membership.spring.internal.actuate.ClusterEndpoint;
 import io.membership.testing.Eventually;
 import io.membership.testing.TestApplications;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,7 @@ class ConsoleWebTests {
 	}
 
 	@Test
+	@Verifies("security-console-history")
 	void theHistoryOmitsTheArgumentsOfCallsAndQueries() throws Exception {
 		ClusterTemplate cluster = shared.getBean(ClusterTemplate.class);
 		cluster.ask(cluster.self().name(), "charge")

@@ -18,6 +18,7 @@ import io.membership.testing.ConsulCluster;
 import io.membership.testing.Ports;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.RequiresProgram;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -187,6 +188,7 @@ class ConsulCatalogBackendTests {
 	}
 
 	@Test
+	@Verifies("discovery-consul")
 	void aDeniedRequestFailsWithTheReasonAndWithoutTheToken() {
 		assertThatThrownBy(() -> register(ServiceDefinition.of("db", 80)))
 			.hasMessageContainingAll("403", "Permission denied")

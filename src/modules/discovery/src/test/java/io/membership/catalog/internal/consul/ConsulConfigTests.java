@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 
 import com.sun.net.httpserver.HttpServer;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ class ConsulConfigTests {
 	private final ConsulConfig config = ConsulConfig.of(URI.create("http://127.0.0.1:8500"));
 
 	@Test
+	@Verifies("discovery-consul")
 	void aTokenIsStrippedAndNotShown() {
 		assertThat(withToken(" s3cret\r\n").token()).isEqualTo("s3cret");
 		assertThat(withToken("\n").token()).isNull();

@@ -19,6 +19,7 @@ import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.testing.ConsulCluster;
 import io.membership.testing.RequiresProgram;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -90,6 +91,7 @@ class ConsulSyncTests {
 	}
 
 	@Test
+	@Verifies("discovery-consul")
 	void anAgentThatRestartsWithoutItsDataGetsTheServicesAndTheChangesItMissed() {
 		register("kept", HealthStatus.PASSING);
 		register("dropped", HealthStatus.PASSING);

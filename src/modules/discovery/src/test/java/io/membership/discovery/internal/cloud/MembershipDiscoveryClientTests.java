@@ -16,6 +16,7 @@ import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceCatalog;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.Verifies;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -150,6 +151,7 @@ class MembershipDiscoveryClientTests {
 			env=test          | ''
 			''                | a b
 			""")
+	@Verifies("discovery-selectors")
 	void aSelectorIsStrictAndAppliesBeforeHealthIsCompared(String selector, String members) {
 		ServiceDefinition service = ServiceDefinition.of("stock", 80).withAddress("10.0.0.1");
 		ServiceDefinition prod = service.withMetadata(Map.of("env", "prod"));

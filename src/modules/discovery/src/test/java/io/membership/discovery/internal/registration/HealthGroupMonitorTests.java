@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.membership.catalog.HealthStatus;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,7 @@ class HealthGroupMonitorTests {
 	}
 
 	@Test
+	@Verifies("discovery-unhealthy")
 	void anInstanceIsPassingAfterTheFirstCheckAndCriticalAfterTwoFailuresInARow() {
 		List<Boolean> results = List.of(true, false, true, false, false, true, true);
 		Queue<HealthStatus> before = new ConcurrentLinkedQueue<>();
@@ -49,6 +51,7 @@ class HealthGroupMonitorTests {
 	}
 
 	@Test
+	@Verifies("discovery-unhealthy")
 	void anIndicatorThatHangsTakesTheInstanceOutAndBlocksOnlyAFewThreads() {
 		CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
 		AtomicInteger calls = new AtomicInteger();

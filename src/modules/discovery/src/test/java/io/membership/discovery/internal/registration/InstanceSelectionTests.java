@@ -6,6 +6,7 @@ import io.membership.catalog.CatalogInstance;
 import io.membership.catalog.CatalogService;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -38,6 +39,7 @@ class InstanceSelectionTests {
 	}
 
 	@Test
+	@Verifies("discovery-unhealthy")
 	void criticalInstancesAreNeverCalled() {
 		assertThat(callable(CRITICAL, STALE_CRITICAL)).isEmpty();
 		assertThat(callable()).isEmpty();

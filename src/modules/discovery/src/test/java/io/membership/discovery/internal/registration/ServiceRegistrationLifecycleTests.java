@@ -15,6 +15,7 @@ import io.membership.catalog.ServiceRegistration;
 import io.membership.discovery.Members;
 import io.membership.gossip.Memberlist;
 import io.membership.internal.spi.InternalMemberlist;
+import io.membership.testing.Verifies;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -131,6 +132,7 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
+	@Verifies("discovery-shutdown")
 	void theDelayBeginsWhenTheOthersHaveReceivedTheDeregistration() {
 		ApplicationService service = service(true, Duration.ofMillis(200));
 		service.onServerStarted(4711);
@@ -147,6 +149,7 @@ class ServiceRegistrationLifecycleTests {
 	}
 
 	@Test
+	@Verifies("discovery-shutdown")
 	void theWaitForTheDeregistrationPrecedesTheShutdownOfTheWebServer() {
 		assertThat(lifecycle(service(true, Duration.ZERO)).getPhase())
 			.isGreaterThan(WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE);
@@ -197,6 +200,7 @@ class ServiceRegistrationLifecycleTests {
 
 	@Test
 	@Tag("ci")
+	@Verifies("discovery-shutdown")
 	void anUnreachableCatalogDoesNotBlockShutdown() {
 		ApplicationService service = service(true, Duration.ZERO);
 		service.onServerStarted(4711);

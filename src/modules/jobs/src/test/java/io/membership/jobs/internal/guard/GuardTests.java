@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 
 import io.membership.jobs.OnOwner;
 import io.membership.spring.internal.spi.InvalidHandlerMethodException;
+import io.membership.testing.Verifies;
 import jakarta.annotation.PostConstruct;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -170,6 +171,7 @@ class GuardTests {
 	}
 
 	@Test
+	@Verifies("jobs-shutdown")
 	void aShutdownWaitsForARunningCallAndStartsNoOther(CapturedOutput output) {
 		CompletableFuture<Boolean> call = callInBackground();
 		Yearly work = this.context.getBean(Yearly.class);
@@ -199,6 +201,7 @@ class GuardTests {
 	}
 
 	@Test
+	@Verifies("jobs-candidates")
 	void anInstanceWithSchedulingOffIsNoCandidate() {
 		this.ownership.held = true;
 		this.probe.finish.countDown();
@@ -226,6 +229,7 @@ class GuardTests {
 	}
 
 	@Test
+	@Verifies("jobs-candidates")
 	void aDisabledCronExpressionMakesNoCandidate() {
 		start(Scheduling.class, DisabledCron.class);
 		assertThat(candidacies()).isEmpty();
@@ -256,6 +260,7 @@ class GuardTests {
 			"Factory, repeating schedule", "Consumer, repeating schedule", "LazyListener, repeating schedule",
 			"OneTime, repeating schedule", "PartlyOneTime, repeating schedule", "EmptyPlaceholder, repeating schedule",
 			"EmptyExpression, repeating schedule" })
+	@Verifies("jobs-method-requirements")
 	void aMethodThatAGuardCannotProtectIsRejected(String bean, String reason) {
 		assertThat(NestedExceptionUtils.getMostSpecificCause(
 				catchThrowable(() -> start(Scheduling.class, Class.forName(GuardTests.class.getName() + "$" + bean)))))
@@ -270,11 +275,13 @@ class GuardTests {
 	}
 
 	@Test
+	@Verifies("jobs-method-requirements")
 	void aFinalClassIsRejected() {
 		assertThatThrownBy(() -> start(Sealed.class)).rootCause().hasMessageContaining("belongs to a final class");
 	}
 
 	@Test
+	@Verifies("jobs-method-requirements")
 	void aMethodThatAnInterfaceProxyHidesIsRejected() {
 		this.context.getEnvironment()
 			.getPropertySources()

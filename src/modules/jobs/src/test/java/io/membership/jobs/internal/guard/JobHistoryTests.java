@@ -33,6 +33,7 @@ import io.membership.jobs.internal.guard.GuardedJob.Outcome;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.internal.spi.LocalNode;
+import io.membership.testing.Verifies;
 import io.membership.testing.agents.SimulatedAgents;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -97,12 +98,14 @@ class JobHistoryTests {
 
 	@ParameterizedTest(name = "seed {0}")
 	@MethodSource("seeds")
+	@Verifies("jobs-candidates")
 	void eachTriggerRunsOnceOrIsCountedAsSkipped(long seed) {
 		play(seed, 0);
 	}
 
 	@ParameterizedTest(name = "seed {0}")
 	@MethodSource("fewerSeeds")
+	@Verifies("serf-between-applications")
 	void eachTriggerRunsOnceOrIsCountedAsSkippedAmongSerfAgents(long seed) {
 		play(seed, 20);
 	}

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import io.membership.jobs.QuorumState;
 import io.membership.jobs.QuorumStatus;
 import io.membership.jobs.internal.guard.GuardedJob.Outcome;
+import io.membership.testing.Verifies;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -46,6 +47,7 @@ class ScheduledRunsTests {
 	private final Map<String, Instant> history = new ConcurrentHashMap<>();
 
 	@Test
+	@Verifies("jobs-missed-runs")
 	void theFirstRunAfterStartupRunsLateAndOnce(CapturedOutput output) {
 		Member member = new Member(HOURLY, false);
 		assertThat(member.trigger("10:00:00")).isFalse();
@@ -91,6 +93,7 @@ class ScheduledRunsTests {
 	}
 
 	@Test
+	@Verifies("jobs-cron")
 	void aCronRunThatFallsIntoAFailoverRunsOnTheNextOwnerOnly() {
 		Member second = new Member(ON_THE_HOUR, false);
 		Member third = new Member(ON_THE_HOUR, false);
@@ -146,6 +149,7 @@ class ScheduledRunsTests {
 	}
 
 	@Test
+	@Verifies("jobs-covered-triggers")
 	void aNewOwnerWithASlowClockDoesNotRepeatARunEvenIfItRanThePreviousOne() {
 		Member slow = new Member(ON_THE_HOUR, false);
 		Member fast = new Member(ON_THE_HOUR, false);
@@ -160,6 +164,7 @@ class ScheduledRunsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "10:29:00, false", "10:31:00, true" })
+	@Verifies("jobs-fixed-interval")
 	void aRunCoversAFixedRateForHalfTheInterval(String start, boolean runs) {
 		Member old = new Member(HOURLY, false);
 		old.ownership.held = true;
@@ -172,6 +177,7 @@ class ScheduledRunsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "10:30:00, false", "10:30:01, true" })
+	@Verifies("jobs-fixed-interval")
 	void aRunCoversAFixedDelayForHalfTheInterval(String start, boolean runs) {
 		Member member = new Member(new FixedDelayTask(NOTHING, Duration.ofHours(1), Duration.ZERO), false);
 		member.ownership.recordRun("billing/work.run", time("10:00:00"));
@@ -181,6 +187,7 @@ class ScheduledRunsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "09:00:00, true", "10:00:00, false", "11:00:00, false" })
+	@Verifies("jobs-cron")
 	void aRunCoversTheSameAndEarlierCronTriggers(String lastRun, boolean runs) {
 		Member member = new Member(ON_THE_HOUR, false);
 		member.ownership.recordRun("billing/work.run", time(lastRun));
@@ -201,6 +208,7 @@ class ScheduledRunsTests {
 	}
 
 	@Test
+	@Verifies("jobs-missed-runs")
 	void manyMissedTriggersRunOnceAndTheOthersCountAsSkipped(CapturedOutput output) {
 		Member member = new Member(ON_THE_HOUR, false);
 		for (int hour = 10; hour < 20; hour++) {

@@ -15,6 +15,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.internal.spi.LocalNode;
+import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ class SlowStartJobTests {
 	}
 
 	@Test
+	@Verifies("jobs-slow-start")
 	void jobsStayWithTheHealthyInstanceUntilTheNewOneSchedulesThem() {
 		Instance healthy = startHealthy();
 		Instance slow = new Instance(join("slow", healthy));
@@ -56,6 +58,7 @@ class SlowStartJobTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Verifies("jobs-slow-start")
 	void aStartThatFailsStopsNoJob(boolean hostIsLost) {
 		Instance healthy = startHealthy();
 		Instance failing = new Instance(join("slow", healthy));
