@@ -90,6 +90,17 @@
 			<artifactId>spring-jdbc</artifactId>
 			<optional>true</optional>
 		</dependency>
+		<!-- The headers that name the member in the responses of the endpoints. -->
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-web</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>jakarta.servlet</groupId>
+			<artifactId>jakarta.servlet-api</artifactId>
+			<scope>provided</scope>
+		</dependency>
 		<!-- For the compiler only: Boot's health types carry these annotations, and javac warns of one it cannot find. -->
 		<dependency>
 			<groupId>com.fasterxml.jackson.core</groupId>

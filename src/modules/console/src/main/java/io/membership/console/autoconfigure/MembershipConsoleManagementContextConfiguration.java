@@ -4,9 +4,9 @@ import io.membership.console.internal.actuate.ClusterConsoleEndpoint;
 import io.membership.console.internal.history.HistoryLifecycle;
 import io.membership.console.internal.web.ConsoleFilter;
 import io.membership.console.internal.web.ConsoleWebFilter;
-import io.membership.console.internal.web.EndpointPath;
 import io.membership.console.internal.web.EventStreamFilter;
 import io.membership.console.internal.web.EventStreamWebFilter;
+import io.membership.spring.internal.spi.EndpointPath;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;

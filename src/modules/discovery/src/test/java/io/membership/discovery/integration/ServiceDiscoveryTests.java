@@ -150,6 +150,24 @@ class ServiceDiscoveryTests {
 
 	@Test
 	@Tag("ci")
+	void aRequestForAnotherMemberDoesNotEndTheMaintenance() {
+		JsonApi endpoint = new JsonApi("http://127.0.0.1:"
+				+ httpPort(start("shop", "management.endpoint.clusterservices.access=unrestricted")) + "/actuator");
+		String name = endpoint.send("POST", "clusterservices", Map.of("maintenance", true, "reason", "disk"))
+			.headers()
+			.firstValue("Membership-Member")
+			.orElseThrow();
+		assertThat(
+				endpoint.send("POST", "clusterservices", Map.of("maintenance", false, "member", "other")).statusCode())
+			.isEqualTo(421);
+		assertThat(endpoint.get("clusterservices/local").at("/services/0/status").asString()).isEqualTo("critical");
+		endpoint.post("clusterservices", Map.of("maintenance", false, "member", name));
+		eventually(() -> assertThat(endpoint.get("clusterservices/local").at("/services/0/status").asString())
+			.isEqualTo("passing"));
+	}
+
+	@Test
+	@Tag("ci")
 	void theEndpointShowsTheLocalServicesAndTheCatalogAndChangesOnlyTheFirst() {
 		ConfigurableApplicationContext shop = start("shop", "management.endpoint.clusterservices.access=unrestricted");
 		awaitCallable(shop, "shop", 1);

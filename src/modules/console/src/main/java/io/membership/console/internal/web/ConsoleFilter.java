@@ -2,6 +2,7 @@ package io.membership.console.internal.web;
 
 import java.io.IOException;
 
+import io.membership.spring.internal.spi.EndpointPath;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;

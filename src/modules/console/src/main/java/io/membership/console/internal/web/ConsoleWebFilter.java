@@ -2,6 +2,7 @@ package io.membership.console.internal.web;
 
 import java.net.URI;
 
+import io.membership.spring.internal.spi.EndpointPath;
 import reactor.core.publisher.Mono;
 
 import org.springframework.aop.framework.AopInfrastructureBean;

@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 
 import io.membership.console.internal.history.ClusterHistory;
 import io.membership.console.internal.history.HistoryStream;
+import io.membership.spring.internal.spi.EndpointPath;
 import jakarta.servlet.AsyncContext;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;

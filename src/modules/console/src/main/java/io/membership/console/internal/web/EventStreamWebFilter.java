@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 
 import io.membership.console.internal.history.ClusterHistory;
 import io.membership.console.internal.history.HistoryStream;
+import io.membership.spring.internal.spi.EndpointPath;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxSink;
 import reactor.core.publisher.Mono;

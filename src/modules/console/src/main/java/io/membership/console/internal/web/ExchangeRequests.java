@@ -2,6 +2,7 @@ package io.membership.console.internal.web;
 
 import java.util.Set;
 
+import io.membership.spring.internal.spi.EndpointPath;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpMethod;

@@ -1,5 +1,6 @@
 package io.membership.console.internal.web;
 
+import io.membership.spring.internal.spi.EndpointPath;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,4 @@
-package io.membership.console.internal.web;
+package io.membership.spring.internal.spi;
 
 import java.util.function.Supplier;
 
@@ -34,7 +34,7 @@ public final class EndpointPath {
 	 * @return the remainder, which is empty or starts with a slash, or {@code null} if
 	 * the request is not for this endpoint or the endpoint is not exposed
 	 */
-	@Nullable String pathWithinEndpoint(String request) {
+	public @Nullable String pathWithinEndpoint(String request) {
 		String known = this.resolvedPath;
 		if (known == null) {
 			known = this.endpoints.get().getPath(this.endpoint);
