@@ -1,10 +1,11 @@
 #!/bin/sh
 # Measures the CPU time and the allocation of a message, beside JGroups or HTTP in the same JVMs, and prints a Markdown
-# table. The default takes up to four minutes on two cores. The last column counts the suspicions of all members since
+# table. The default takes up to six minutes on two cores. The last column counts the suspicions of all members since
 # the warm-up began; no member fails, so each of them is false.
 #
 #   src/benchmarks/run-cost.sh ["SETUP ROW..."]...
-#   default: "plain events:1000 topic:1000 ask:100 ask:4000 ask:900000" "key events:1000 topic:1000"
+#   default: "plain events:1000 topic:1000" "key events:1000 topic:1000"
+#            "plain ask:100 ask-url:100 ask:4000 ask-url:4000 ask:900000 ask-url:900000"
 #
 # SETUP      plain, key (AES), tls, ten (members instead of three), or distant (a round trip of 250 ms; only for calls,
 #            and with the requirements of with-delay.sh). Each argument starts new JVMs
@@ -22,7 +23,8 @@ if [ -z "${CLASS_PATH:-}" ]; then
   (cd "$here/../.." && ./mvnw -q package -Pbenchmarks -pl src/benchmarks/jvm-peers -am -DskipTests >&2)
   CLASS_PATH=$here/jvm-peers/target/classes:$(cat "$here/jvm-peers/target/class-path"):$here/harness/target/classes
 fi
-[ $# -gt 0 ] || set -- "plain events:1000 topic:1000 ask:100 ask:4000 ask:900000" "key events:1000 topic:1000"
+[ $# -gt 0 ] || set -- "plain events:1000 topic:1000" "key events:1000 topic:1000" \
+  "plain ask:100 ask-url:100 ask:4000 ask-url:4000 ask:900000 ask-url:900000"
 echo "| ours / peer | CPU time, ratio | CPU time, µs | allocated, KB | per second | latency, ms | JIT | suspicions |"
 echo "| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |"
 for rows in "$@"; do

@@ -49,11 +49,11 @@ record CostRow(String label, boolean broadcast, Load ours, Load peer) {
 						Load.broadcasts(TURN, arrays, application::sendToTopic),
 						Load.broadcasts(TURN, arrays, application::sendToGroup));
 			}
-			case "ask" ->
-				calls("`ask` of " + size + " / HTTP", 1, bytes, application.ask(), application.postWithHttpClient());
+			case "ask" -> calls("`ask` of " + size + " / `HttpClient`", 1, bytes, application.ask(),
+					application.postWithHttpClient());
 			case "ask-url" -> calls("`ask` of " + size + " / `HttpURLConnection`", 1, bytes, application.ask(),
 					application.postWithUrlConnection());
-			case "callers" -> calls("`ask` of " + size + ", 100 callers / HTTP", 100, bytes, application.ask(),
+			case "callers" -> calls("`ask` of " + size + ", 100 callers / `HttpClient`", 100, bytes, application.ask(),
 					application.postWithHttpClient());
 			default -> throw new IllegalArgumentException("Unknown row: " + row + ". run-cost.sh lists the rows");
 		};
