@@ -29,7 +29,7 @@ public interface ProbeConfig {
 
 	/**
 	 * Number of other members that are asked to ping a member that does not answer. Raise
-	 * it to rule out bad links between two members; each failed probe then causes more
+	 * it to rule out a bad route between two members; each failed probe then causes more
 	 * traffic. 0 disables indirect probes.
 	 */
 	int indirectChecks();

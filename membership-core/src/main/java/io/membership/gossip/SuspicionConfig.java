@@ -20,7 +20,7 @@ public interface SuspicionConfig {
 	/**
 	 * Ratio of the maximum suspicion timeout, which applies until another member confirms
 	 * the suspicion, to the minimum. Raise it to protect against a single member with a
-	 * bad link; a failure that few members can see then takes longer to detect.
+	 * bad network; a failure that few members can see then takes longer to detect.
 	 */
 	int maxTimeoutMultiplier();
 

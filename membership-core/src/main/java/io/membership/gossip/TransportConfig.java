@@ -20,7 +20,7 @@ public interface TransportConfig {
 
 	/**
 	 * Limit for connecting to a member and exchanging a message or the full state over
-	 * TCP. Raise it for slow links or very large clusters. Until it expires, an
+	 * TCP. Raise it for slow networks or very large clusters. Until it expires, an
 	 * unreachable seed delays a join that has reached no other seed.
 	 */
 	Duration tcpTimeout();

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * like a short failure, and no member should move work meanwhile.
  * @param timeout Maximum time that shutdown waits for queued events and for the leave,
  * which can take one more second. Raise it if the application publishes bursts of events,
- * or on slow links; a shutdown can then take that much longer.
+ * or on a slow network; a shutdown can then take that much longer.
  */
 public record LeaveProperties(@DefaultValue("true") boolean onShutdown, @DefaultValue("5s") Duration timeout) {
 

@@ -17,8 +17,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * If it is too low, ordinary delays cause extra traffic; if it is too high, the other
  * paths have little time left to prevent a suspicion. Must be shorter than interval.
  * @param indirectChecks Number of other members that are asked to ping a member that does
- * not answer. Raise it to rule out bad links between two members; each failed probe then
- * causes more traffic. 0 disables indirect probes.
+ * not answer. Raise it to rule out a bad route between two members; each failed probe
+ * then causes more traffic. 0 disables indirect probes.
  * @param tcpFallback Whether the member also pings over TCP when a direct ping by UDP is
  * not answered. It keeps members alive where UDP is blocked, and logs a warning. Set it
  * to false if only working UDP should count.

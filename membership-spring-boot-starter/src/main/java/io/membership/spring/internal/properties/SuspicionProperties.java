@@ -12,8 +12,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * refute after a pause or packet loss; real failures then take longer to detect.
  * @param maxTimeoutMultiplier Ratio of the maximum suspicion timeout, which applies until
  * another member confirms the suspicion, to the minimum. Raise it to protect against a
- * single member with a bad link; a failure that few members can see then takes longer to
- * detect.
+ * single member with a bad network; a failure that few members can see then takes longer
+ * to detect.
  * @param stallGuard Whether the member postpones suspecting peers after a local pause,
  * caused for example by garbage collection or CPU limits. Also enables the additional
  * probes during a suspicion. Set it to false only to compare with memberlist.

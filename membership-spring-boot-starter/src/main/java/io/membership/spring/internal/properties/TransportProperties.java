@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Packets and streams: timeouts, accepted addresses and limits.
  *
  * @param tcpTimeout Timeout for connecting to a member and exchanging a message or the
- * full state over TCP. Raise it for slow links or very large clusters. If no seed
+ * full state over TCP. Raise it for slow networks or very large clusters. If no seed
  * answers, a join waits this long.
  * @param compression Whether the member compresses most of what it sends; it always
  * understands both forms. Set it to false to save CPU time where bandwidth does not

@@ -19,13 +19,13 @@ import java.lang.annotation.Target;
  * and for one that is also a listener or a lifecycle callback, or has {@code @Retryable}.
  * Only members on which the method is scheduled can own its key.
  * <p>
- * A scheduled run that no member could start, for example during startup or a failover,
- * runs late unless {@link #skipIfMissed()} is set. Direct calls are never deferred. The
- * job does not move while a call is running, and a shutdown waits for the call. During a
+ * An execution that no member could start, for example during startup or a failover, runs
+ * late unless {@link #skipIfMissed()} is set. Direct calls are never deferred. The job
+ * does not move while a call is running, and a shutdown waits for the call. During a
  * network partition, each side runs the job, unless {@code membership.quorum.size} is
  * set. If the member loses that quorum, the call is interrupted. Without that setting,
- * runs can also overlap after a long pause. If work must never happen twice, guard it
- * with a row lock or a unique key in the transaction that stores its result. With
+ * executions can also overlap after a long pause. If work must never happen twice, guard
+ * it with a row lock or a unique key in the transaction that stores its result. With
  * {@code membership.enabled=false}, the annotation has no effect.
  * <p>
  * A Kotlin {@code suspend} function is guarded until its coroutine ends, and is canceled
@@ -48,8 +48,8 @@ public @interface OnOwner {
 	String value();
 
 	/**
-	 * Whether to skip a scheduled run that no member could start on time, for example
-	 * during startup or a failover. By default, it runs late.
+	 * Whether to skip an execution that no member could start on time, for example during
+	 * startup or a failover. By default, it runs late.
 	 * @return {@code true} to wait for the next trigger instead
 	 */
 	boolean skipIfMissed() default false;

@@ -142,7 +142,7 @@ public record MembershipServicesProperties(@DefaultValue("true") boolean enabled
 	 * @param url URL of a Consul agent, such as http://127.0.0.1:8500, preferably on the
 	 * same machine. If not set, Consul is not used.
 	 * @param token ACL token for Consul.
-	 * @param timeout Timeout of a Consul call. Raise it for an agent on a slow link.
+	 * @param timeout Timeout of a Consul call. Raise it for an agent on a slow network.
 	 * @param timeToLive Time without a heartbeat from this member after which Consul
 	 * considers its services critical. Lower it to notice a killed member sooner in
 	 * Consul; three heartbeats are sent within this time.

@@ -29,9 +29,8 @@ public final class JobMeters implements MeterBinder, AopInfrastructureBean {
 		.gauge("membership.job.owner", null, "1 if this member owns the job, otherwise 0.")
 		.withTag(JOB_TAG);
 
-	private static final MeterDefinition RUNS = MeterDefinition
-		.counter("membership.job.runs", null,
-				"Runs of the job's methods: started on time, started late, skipped by all members, or interrupted.")
+	private static final MeterDefinition RUNS = MeterDefinition.counter("membership.job.runs", null,
+			"Executions of the job's methods: started on time, started late, skipped by all members, or interrupted.")
 		.withTag(JOB_TAG)
 		.withTag("outcome", GuardedJob.Outcome.class);
 
