@@ -118,6 +118,17 @@ class ModuleArchitectureTests {
 			.check(classes);
 	}
 
+	/** A session uses most of the server, so a part that names it closes a circle. */
+	@Test
+	void onlyTheServerAndItsConnectionLimiterKnowAnRpcSession() {
+		classes().that()
+			.haveSimpleName("RpcSession")
+			.should()
+			.onlyHaveDependentClassesThat()
+			.haveNameMatching(".*\\.(RpcServer|RpcConnectionLimiter|RpcSession)(\\$.*)?")
+			.check(classes);
+	}
+
 	@Test
 	void autoConfigurationsAreFinalAndTheirBeansPackagePrivate() {
 		classes().that().areAnnotatedWith(AutoConfiguration.class).should().haveModifier(FINAL).check(classes);

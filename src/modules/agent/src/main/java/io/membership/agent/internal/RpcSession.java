@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * request runs, or while the client does not read, the session reads nothing more.
  * Confined to the event loop.
  */
-final class RpcSession extends ChannelInboundHandlerAdapter {
+final class RpcSession extends ChannelInboundHandlerAdapter implements StalledClients.Client {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcSession.class);
 
@@ -263,14 +263,15 @@ final class RpcSession extends ChannelInboundHandlerAdapter {
 		}
 	}
 
-	/** Returns the bytes that wait for a client whose socket is full. */
-	long unsentBytes() {
+	@Override
+	public long unsentBytes() {
 		// A closed channel has released its bytes, but never becomes writable.
 		return this.channel.isOpen() ? this.channel.bytesBeforeWritable()
 				+ this.channel.config().getWriteBufferLowWaterMark() + this.commands.bufferedBytes() : 0;
 	}
 
-	void disconnectStalledClient() {
+	@Override
+	public void disconnectStalledClient() {
 		disconnect(STALLED, "");
 	}
 

@@ -14,25 +14,35 @@ final class StalledClients {
 	private static final long MAX_UNSENT_BYTES = 8 * 1024 * 1024;
 
 	/** In the order in which they have stalled. */
-	private final Set<RpcSession> sessions = new LinkedHashSet<>();
+	private final Set<Client> clients = new LinkedHashSet<>();
 
-	void add(RpcSession session) {
-		this.sessions.add(session);
+	void add(Client client) {
+		this.clients.add(client);
 	}
 
-	void remove(RpcSession session) {
-		this.sessions.remove(session);
+	void remove(Client client) {
+		this.clients.remove(client);
 	}
 
 	/** Call this after a flush, when the socket has taken what it can. */
 	void enforceLimit() {
 		// One client may exceed the limit, or a larger reply could never be sent.
-		while (this.sessions.size() > 1
-				&& this.sessions.stream().mapToLong(RpcSession::unsentBytes).sum() > MAX_UNSENT_BYTES) {
-			RpcSession longest = this.sessions.iterator().next();
+		while (this.clients.size() > 1
+				&& this.clients.stream().mapToLong(Client::unsentBytes).sum() > MAX_UNSENT_BYTES) {
+			Client longest = this.clients.iterator().next();
 			remove(longest);
 			longest.disconnectStalledClient();
 		}
+	}
+
+	/** A connection whose socket can be full. */
+	interface Client {
+
+		/** Returns the bytes that wait for this client while its socket is full. */
+		long unsentBytes();
+
+		void disconnectStalledClient();
+
 	}
 
 }
