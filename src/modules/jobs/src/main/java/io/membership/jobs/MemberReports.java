@@ -19,7 +19,6 @@ import io.membership.channel.StateChannel;
 import io.membership.gossip.Membership;
 import io.membership.internal.spi.ByteReader;
 import io.membership.internal.spi.ByteWriter;
-import io.membership.internal.spi.Capabilities;
 import io.membership.internal.spi.InternalMembership;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.StableHash;
@@ -35,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *  02 | count, (task, time of the last run)... | member, run id, version, base version, count, running job...
  * </pre> The second form is an update, which keeps the cost of a run independent of the
  * number of jobs. It is only broadcast. Its receiver rebuilds the whole report, so all
- * members have the same snapshot, including those that do not support updates.
+ * members have the same snapshot.
  */
 final class MemberReports implements ReplicatedState {
 
@@ -191,25 +190,13 @@ final class MemberReports implements ReplicatedState {
 		Report report = new Report(this.membership.runId(), this.localVersion, quorum, jobs, running);
 		this.localReport = report;
 		this.reports.put(name, report);
-		if (this.baseVersion != 0 && this.knownMembers.stream().noneMatch(this::needsWholeReports)) {
+		if (this.baseVersion != 0) {
 			channel.broadcast(encodeUpdate(this.lastRuns.takeUnsent(), name, report, this.baseVersion));
 		}
 		else {
 			this.baseVersion = report.version();
 			broadcastRuns(channel, Map.of(name, report));
 		}
-	}
-
-	/**
-	 * Returns whether a peer receives broadcasts, but has not announced updates. A failed
-	 * peer counts too, because it receives them when it returns.
-	 */
-	private boolean needsWholeReports(String peer) {
-		return this.membership.memberlist()
-			.gossipMember(peer)
-			.map(Capabilities::of)
-			.filter((announced) -> !announced.jobUpdates() && (announced.channels() || this.reports.containsKey(peer)))
-			.isPresent();
 	}
 
 	/**

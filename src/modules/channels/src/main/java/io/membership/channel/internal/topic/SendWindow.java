@@ -84,7 +84,7 @@ final class SendWindow {
 	private final long startMessage;
 
 	/** The first segment that the receiver can get. */
-	private Position startPosition;
+	private final Position startPosition;
 
 	private long firstUnacknowledged;
 
@@ -95,9 +95,6 @@ final class SendWindow {
 
 	/** How much of the first unacknowledged segment has arrived in parts. */
 	private int acknowledgedBytes;
-
-	/** Whether the receiver is presumed to be of a version that discards parts. */
-	private boolean discardsParts;
 
 	private long latestEchoedTimestamp;
 
@@ -250,14 +247,6 @@ final class SendWindow {
 			this.missingSinceNanos = now;
 		}
 		long missingNanos = now - this.missingSinceNanos;
-		if (!this.peer.hasLinks && !fitsDatagram(this.firstUnacknowledged)
-				&& (this.discardsParts || missingNanos >= BUSY_RECEIVER_STALL_NANOS)) {
-			// The segment was cut before this receiver was known, and has no way to reach
-			// it. Let the receiver report the loss and move on.
-			this.discardsParts = true;
-			this.startPosition = this.stream.buffer.positionOf(this.firstUnacknowledged + 1);
-			return;
-		}
 		if (this.peer.hasLinks && missingNanos >= STUCK_LINK_NANOS + 4 * this.peer.responseTimeNanos) {
 			this.peer.linkStuckAtNanos = now;
 		}

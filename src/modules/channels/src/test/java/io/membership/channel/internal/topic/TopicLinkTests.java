@@ -16,14 +16,11 @@ import io.membership.internal.spi.ExtensionMessage;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.Transfer;
-import io.membership.internal.spi.WireException;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -55,15 +52,15 @@ class TopicLinkTests {
 	void segmentsFitDatagramsUntilTheLastMemberWithoutLinksHasLeft() {
 		Node sender = new Node(true);
 		Node current = new Node(true).meet(sender);
-		Node old = new Node(false).meet(sender);
+		Node proxied = new Node(false).meet(sender);
 		sender.send(1, 100_000);
-		sender.sees(old, MemberStatus.FAILED);
+		sender.sees(proxied, MemberStatus.FAILED);
 		sender.send(1, 100_000);
-		sender.sees(old, MemberStatus.ALIVE);
+		sender.sees(proxied, MemberStatus.ALIVE);
 		run(1);
-		assertThat(List.of(current.received, old.received)).containsOnly(2);
+		assertThat(List.of(current.received, proxied.received)).containsOnly(2);
 		assertThat(sender.transfers).isZero();
-		sender.sees(old, MemberStatus.LEFT);
+		sender.sees(proxied, MemberStatus.LEFT);
 		sender.send(1, 100_000);
 		assertThat(current.received).isEqualTo(3);
 		assertThat(sender.transfers).isEqualTo(2);
@@ -71,29 +68,42 @@ class TopicLinkTests {
 
 	@Test
 	void segmentsFitDatagramsWhileTheyAreRetainedForMembersThatHaveYetToBeFound() {
-		Node old = new Node(false);
+		Node proxied = new Node(false);
 		Node sender = new Node(true);
 		new Node(true).meet(sender);
 		this.runtime.execute(() -> sender.topic.setRetaining(true));
 		sender.send(1, 100_000);
-		old.meet(sender);
+		proxied.meet(sender);
 		run(1);
-		assertThat(old.received).isOne();
+		assertThat(proxied.received).isOne();
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { true, false })
-	void aMemberWithoutLinksThatIsFoundLateGetsLargeSegmentsInPartsOrReportsThem(boolean acceptsParts) {
-		Node old = new Node(false);
-		old.acceptsParts = acceptsParts;
+	@Test
+	void aMemberWithoutLinksThatIsFoundLateGetsLargeSegmentsInParts() {
+		Node proxied = new Node(false);
 		Node sender = new Node(true);
 		sender.sees(new Node(true).meet(sender), MemberStatus.FAILED);
 		sender.send(1, 300_000);
-		old.meet(sender);
+		proxied.meet(sender);
 		sender.send(1, 10);
 		run(10);
-		assertThat(old.received).isEqualTo(acceptsParts ? 2 : 1);
-		assertThat(old.lost).isEqualTo(2 - old.received);
+		assertThat(proxied.received).isEqualTo(2);
+		assertThat(proxied.lost).isZero();
+	}
+
+	@Test
+	void aMemberWithoutLinksLosesNoLargeSegmentWhileItAcceptsNoParts() {
+		Node proxied = new Node(false);
+		Node sender = new Node(true);
+		sender.sees(new Node(true).meet(sender), MemberStatus.FAILED);
+		sender.send(1, 300_000);
+		proxied.dropsLargeDatagrams = true;
+		proxied.meet(sender);
+		run(10);
+		proxied.dropsLargeDatagrams = false;
+		run(10);
+		assertThat(proxied.lost).isZero();
+		assertThat(proxied.received).isOne();
 	}
 
 	@Test
@@ -196,7 +206,7 @@ class TopicLinkTests {
 
 		private boolean ready = true;
 
-		private boolean acceptsParts = true;
+		private boolean dropsLargeDatagrams;
 
 		private int datagramsInFlight;
 
@@ -241,22 +251,12 @@ class TopicLinkTests {
 			assertThat(message.body().length).isLessThanOrEqualTo(DATAGRAM_BYTES);
 			Node target = TopicLinkTests.this.nodes.get(to.getPort());
 			if (target.datagramsInFlight < TopicLinkTests.this.burstLimit
-					&& (target.acceptsParts || !isPart(message))) {
+					&& !(target.dropsLargeDatagrams && message.body().length > DATAGRAM_BYTES / 2)) {
 				target.datagramsInFlight++;
 				TopicLinkTests.this.runtime.schedule(1_000_000, () -> {
 					target.datagramsInFlight--;
 					deliver(to, message);
 				});
-			}
-		}
-
-		private boolean isPart(ExtensionMessage message) {
-			try {
-				return TopicPacket.decode(message) instanceof TopicPacket.Data data && data.segment() != null
-						&& SegmentPart.parse(data.segment().payload()) != null;
-			}
-			catch (WireException ex) {
-				throw new AssertionError(ex);
 			}
 		}
 
