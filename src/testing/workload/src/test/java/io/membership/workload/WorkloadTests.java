@@ -169,11 +169,6 @@ class WorkloadTests {
 		if (this.previousJars.isEmpty()) {
 			addWebProperties(properties);
 		}
-		else {
-			// the upgrade steps of the changelog
-			properties.put("membership.jobs.scope", "");
-			properties.put("membership.remote-events.enabled", true);
-		}
 		boolean previous = version.equals("v1") && !this.previousJars.isEmpty();
 		String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
 			.filter((entry) -> this.previousJars.isEmpty() || !UNUSED_MODULE.matcher(entry).find())
