@@ -89,6 +89,8 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: "orders"
+  annotations:
+    membership.io/existing-secret: "orders-gossip"
 spec:
   replicas: 3
   selector:

@@ -31,7 +31,7 @@ cluster: ""
 
 encryption:
   # Secret whose entry "key" holds the gossip keys. By default, the first release of a cluster generates CLUSTER-gossip.
-  # Set it if a tool renders the chart without access to the API server, as helm template and Argo CD do.
+  # Required where the chart cannot read the API server: helm template, Argo CD and --dry-run=client.
   existingSecret: ""
 
 # Environment variables by name. Each is a value, or a source such as {secretKeyRef: {name: db, key: password}}.

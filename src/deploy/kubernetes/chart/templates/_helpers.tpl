@@ -24,8 +24,12 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/component: member
 {{- end }}
 
+{{- define "membership.generatedSecret" -}}
+{{ include "membership.cluster" . }}-gossip
+{{- end }}
+
 {{- define "membership.keySecret" -}}
-{{ .Values.encryption.existingSecret | default (printf "%s-gossip" (include "membership.cluster" .)) }}
+{{ .Values.encryption.existingSecret | default (include "membership.generatedSecret" .) }}
 {{- end }}
 
 {{/* Reduces the spellings of one property to one: Spring Boot binds A_B_C, A_BC, a.b-c and the list element A_BC_0 alike. */}}

@@ -10,6 +10,10 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: {{ include "membership.name" . | quote }}
+  {{- with .Values.encryption.existingSecret }}
+  annotations:
+    membership.io/existing-secret: {{ quote . }}
+  {{- end }}
 spec:
   {{- if not (or .Values.autoscaling.enabled (kindIs "invalid" .Values.replicas)) }}
   replicas: {{ .Values.replicas }}

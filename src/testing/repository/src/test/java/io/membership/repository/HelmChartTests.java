@@ -23,6 +23,7 @@ import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,8 @@ class HelmChartTests {
 
 	private static final String PROMETHEUS = "networkPolicy.managementPeers[0].namespaceSelector.matchLabels.team=monitoring";
 
+	private static final String OWN_KEY = "encryption.existingSecret=orders-key";
+
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
 	private static KubernetesControlPlane kubernetes;
@@ -62,7 +65,7 @@ class HelmChartTests {
 
 	@BeforeAll
 	static void start(@TempDir Path directory) {
-		kubernetes = new KubernetesControlPlane(directory);
+		kubernetes = new KubernetesControlPlane(directory, null, "127.0.0.1", "--authorization-mode=RBAC");
 		kubernetes.startControllerManager("--controllers=serviceaccount,deployment,replicaset");
 	}
 
@@ -215,7 +218,7 @@ class HelmChartTests {
 			""")
 	void probesAndThePodMonitorFollowThePathOfTheActuator(String values, String base) {
 		String manifests = kubernetes.helm("template", "orders", CHART, "--set",
-				"image=orders:1,podMonitor.enabled=true,networkPolicy.enabled=false," + values);
+				"image=orders:1,podMonitor.enabled=true,networkPolicy.enabled=false," + values, "--set", OWN_KEY);
 		List<String> paths = new ArrayList<>();
 		new Yaml().loadAll(manifests)
 			.forEach((it) -> paths.addAll(JsonMapper.shared().valueToTree(it).findValuesAsString("path")));
@@ -237,7 +240,7 @@ class HelmChartTests {
 			"'livenessProbe.httpGet.scheme=HTTPS,podMonitor.tlsConfig.serverName=orders', https, orders" })
 	void thePodMonitorUsesTheSchemeOfTheProbes(String values, String scheme, String serverName) {
 		String manifest = kubernetes.helm("template", "orders", CHART, "--show-only", "templates/podmonitor.yaml",
-				"--set", "image=orders:1,podMonitor.enabled=true," + values);
+				"--set", "image=orders:1,podMonitor.enabled=true," + values, "--set", OWN_KEY);
 		JsonNode endpoint = JsonMapper.shared()
 			.valueToTree(new Yaml().load(manifest))
 			.at("/spec/podMetricsEndpoints/0");
@@ -296,7 +299,8 @@ class HelmChartTests {
 		JsonNode monitor = JsonMapper.shared()
 			.valueToTree(new Yaml()
 				.load(kubernetes.helm("template", "orders", CHART, "--show-only", "templates/podmonitor.yaml", "--set",
-						"image=orders:1,podMonitor.enabled=true,podMonitor.labels.release=metrics," + values)));
+						"image=orders:1,podMonitor.enabled=true,podMonitor.labels.release=metrics," + values, "--set",
+						OWN_KEY)));
 		assertThat(monitor.at("/metadata/labels/release").asString()).isEqualTo("metrics");
 		assertThat(pods("orders", 1)).allSatisfy((pod) -> {
 			assertThat(monitor.at("/spec/selector/matchLabels").properties()).isNotEmpty()
@@ -354,6 +358,144 @@ class HelmChartTests {
 	}
 
 	@Test
+	@Verifies("kubernetes-key")
+	void withoutAccessToTheClusterTheChartFailsAndItsCommandCreatesAKey() {
+		refusal("install", "orders", CHART, "--dry-run=client", "--set", "image=orders:1");
+		String advice = refusal("template", "orders", CHART, "--set", "image=orders:1");
+		assertThat(advice).contains(OWN_KEY);
+
+		runCommand(advice, "openssl");
+		install("orders", "replicas=1", OWN_KEY);
+		assertThat(Base64.getDecoder().decode(keyOfNewPods("orders"))).hasSize(32);
+	}
+
+	@Test
+	@Tag("slow")
+	void theAdviceForARunningReleaseKeepsItsKeyAndItsSecret() {
+		install("orders", "replicas=1");
+		String key = keyOfNewPods("orders");
+		helm("upgrade", "orders", CHART, "--reuse-values", "--dry-run=server");
+
+		runCommand(refusal("upgrade", "orders", CHART, "--reuse-values", "--dry-run=client"), "get secret");
+		helm("upgrade", "orders", CHART, "--reuse-values", "--set", OWN_KEY);
+		assertThat(keyOfNewPods("orders")).isEqualTo(secret("orders-gossip", "key")).isEqualTo(key);
+
+		helm("upgrade", "orders", CHART, "--reuse-values", "--set", "encryption.existingSecret=");
+		helm("upgrade", "orders", CHART, "--reuse-values", "--set", "encryption.existingSecret=orders-gossip");
+		assertThat(keyOfNewPods("orders")).isEqualTo(key);
+	}
+
+	@Test
+	void aKeyInEnvNeedsNeitherTheClusterNorAGeneratedSecret() {
+		assertThat(kubernetes.helm("template", "orders", CHART, "--set",
+				"image=orders:1,env.MEMBERSHIP_ENCRYPTION_KEYS_0.secretKeyRef.name=own"))
+			.doesNotContain("kind: Secret");
+	}
+
+	@Test
+	void anInstallationNeedsNoNamespaceAndNoRightsBeyondItsOwnResources() {
+		kubectl("create", "role", "deployer", "--verb=get,list,create,update,patch",
+				"--resource=secrets,services,deployments,networkpolicies,poddisruptionbudgets");
+		kubectl("create", "rolebinding", "deployer", "--role=deployer", "--user=deployer");
+		for (String image : List.of("image=orders:1", "image=orders:2")) {
+			helm("upgrade", "--install", "orders", CHART, "--kube-as-user=deployer", "--set", "replicas=1," + image);
+		}
+		String key = keyOfNewPods("orders");
+
+		this.namespace += "-new";
+		helm("install", "orders", CHART, "--create-namespace", "--set", "replicas=1,image=orders:1");
+		assertThat(keyOfNewPods("orders")).isNotEmpty().isNotEqualTo(key);
+	}
+
+	@Test
+	@Verifies("kubernetes-key")
+	void aLostSecretGetsANewKeyOnlyWhenItsClusterHasStopped() {
+		install("orders", "replicas=1", "cluster=shop");
+		kubectl("delete", "secret", "shop-gossip");
+
+		assertThat(refusal("upgrade", "orders", CHART, "--reuse-values")).contains("exec deployment/orders",
+				"encryption.existingSecret=shop-key");
+		assertThat(refusal("install", "stock", CHART, "--set", "image=stock:1,cluster=shop"))
+			.contains("deployment/orders");
+		install("mail", "replicas=1");
+
+		kubectl("scale", "deployment/orders", "--replicas=0");
+		await("the end of the pods", () -> get("deployment/orders").at("/status/replicas").asInt(0) == 0);
+		install("stock", "replicas=1", "cluster=shop");
+		assertThat(keyOfNewPods("stock")).isNotEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "encryption.existingSecret=", "encryption.existingSecret=orders-gossip" })
+	@Tag("slow")
+	void anUpgradeDoesNotDeleteASecretThatWasRestoredByHand(String value) {
+		install("orders", "replicas=1");
+		String key = keyOfNewPods("orders");
+		replaceSecret("orders-gossip", key);
+
+		runCommand(refusal("upgrade", "orders", CHART, "--reuse-values", "--set", value), "annotate");
+		helm("upgrade", "orders", CHART, "--reuse-values", "--set", value);
+		assertThat(keyOfNewPods("orders")).isEqualTo(key);
+	}
+
+	@Test
+	@Tag("slow")
+	void aSecretOfTheUserCanHaveTheNameOfTheGeneratedOne() {
+		kubectl("create", "secret", "generic", "orders-gossip", "--from-literal=key=old");
+		install("orders", "replicas=1");
+		helm("upgrade", "orders", CHART, "--reuse-values", "--set", "encryption.existingSecret=orders-gossip");
+		replaceSecret("orders-gossip", "new,old");
+		helm("upgrade", "orders", CHART, "--reuse-values");
+
+		assertThat(keyOfNewPods("orders")).isEqualTo("new,old");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "replicas=1", "'replicas=1,encryption.existingSecret=orders-key'" })
+	@Tag("slow")
+	void anUpgradeThatOmitsTheUsersSecretDoesNotChangeTheKey(String firstValues) {
+		kubectl("create", "secret", "generic", "orders-key", "--from-literal=key=own");
+		install("orders", firstValues);
+		helm("upgrade", "orders", CHART, "--reuse-values", "--set", OWN_KEY);
+		completeRollout("orders");
+
+		assertThat(refusal("upgrade", "orders", CHART, "--set", "image=orders:2")).contains(OWN_KEY);
+	}
+
+	@Test
+	@Tag("slow")
+	void anUpgradeCanUndoARolloutThatHaltedOnAnotherKey() {
+		kubectl("create", "secret", "generic", "orders-key", "--from-literal=key=wrong");
+		install("orders", "replicas=1");
+		String key = keyOfNewPods("orders");
+		completeRollout("orders");
+		helm("upgrade", "orders", CHART, "--reuse-values", "--set", OWN_KEY);
+		await("the new pod", () -> get("deployment/orders").at("/status/replicas").asInt(0) == 2);
+
+		helm("upgrade", "orders", CHART, "--set", "image=orders:1");
+		assertThat(keyOfNewPods("orders")).isEqualTo(key);
+	}
+
+	@Test
+	void theRecipeOfTheGuideGivesAnExistingDeploymentSeedsANameAndAKey(@TempDir Path folder) throws IOException {
+		String guide = Files.readString(FOLDER.resolve("../../docs/guides/kubernetes.md"));
+		Path service = Files.writeString(folder.resolve("service.yaml"), yamlBlock(guide, "kind: Service"));
+		kubectl("label", "namespace", this.namespace, "pod-security.kubernetes.io/enforce-");
+		kubectl("create", "deployment", "orders", "--image=orders:1");
+
+		runCommand(guide.replace("--namespace production", "--namespace " + this.namespace), "openssl");
+		kubectl("apply", "--validate=strict", "--filename", service.toString());
+		kubectl("patch", "deployment/orders", "--patch", yamlBlock(guide, "kind: Deployment"));
+		MembershipProperties properties = properties(get("deployment/orders").at("/spec/template"));
+
+		assertThat(get("deployment/orders").at("/spec/template/spec/containers")).hasSize(1);
+		assertThat(Base64.getDecoder().decode(properties.encryption().keys().getFirst())).hasSize(32);
+		assertThat(properties.clusterName()).isNotBlank();
+		assertThat(properties.join()).hasSize(1);
+		await("the pods", () -> !selected("service/" + properties.join().getFirst(), "/spec/selector").isEmpty());
+	}
+
+	@Test
 	void thePlainManifestPassesStrictServerSideValidation() {
 		assertThat(kubectl("apply", "--server-side", "--validate=strict", "--warnings-as-errors", "--filename",
 				FOLDER.resolve("orders.yaml").toString()))
@@ -379,6 +521,56 @@ class HelmChartTests {
 
 	private void helm(String... arguments) {
 		kubernetes.helm(inNamespace(arguments));
+	}
+
+	/** Runs Helm, which must fail, and returns its message. */
+	private String refusal(String... arguments) {
+		ProgramResult result = kubernetes.tryHelm(inNamespace(arguments));
+		assertThat(result.isSuccess()).as(result::output).isFalse();
+		return result.output();
+	}
+
+	/** Runs the first kubectl command in a text that contains the given words. */
+	private static void runCommand(String text, String words) {
+		String command = text.lines()
+			.filter((line) -> line.contains("kubectl ") && line.contains(words))
+			.findFirst()
+			.orElseThrow();
+		ProgramResult result = ProgramResult.of("env", "-i", "PATH=" + System.getenv("PATH"),
+				"HOME=" + kubernetes.kubeconfig().getParent(), "KUBECONFIG=" + kubernetes.kubeconfig(), "bash", "-c",
+				command);
+		assertThat(result.isSuccess()).as(result::output).isTrue();
+	}
+
+	/** Timestamps have whole seconds, so this repeats until the Secret is newer. */
+	private void replaceSecret(String name, String key) {
+		String created = "/metadata/creationTimestamp";
+		String installed = get("deployment/orders").at(created).asString();
+		await("a Secret that is newer than the Deployment", () -> {
+			kubectl("delete", "secret", name);
+			kubectl("create", "secret", "generic", name, "--from-literal=key=" + key);
+			return !get("secret/" + name).at(created).asString().equals(installed);
+		});
+	}
+
+	private static String yamlBlock(String markdown, String words) {
+		return Stream.of(markdown.split("```(yaml)?")).filter((it) -> it.contains(words)).findFirst().orElseThrow();
+	}
+
+	/** Reports each new pod as ready, as a kubelet would, until the old ones are gone. */
+	private void completeRollout(String release) {
+		await("the rollout of " + release, () -> {
+			names(podsWith("app.kubernetes.io/instance=" + release))
+				.forEach((pod) -> kubernetes.tryKubectl(inNamespace("patch", "pod", pod, "--subresource=status",
+						"--patch", "status: {phase: Running, conditions: [{type: Ready, status: 'True'}]}")));
+			return kubernetes.tryKubectl(inNamespace("rollout", "status", "deployment/" + release, "--watch=false"))
+				.output()
+				.contains("successfully rolled out");
+		});
+	}
+
+	private String keyOfNewPods(String release) {
+		return String.join(",", properties(get("deployment/" + release).at("/spec/template")).encryption().keys());
 	}
 
 	private String kubectl(String... arguments) {

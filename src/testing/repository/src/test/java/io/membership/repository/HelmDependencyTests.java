@@ -6,8 +6,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.membership.testing.KubernetesControlPlane;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.RequiresProgram;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
@@ -18,8 +21,11 @@ import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Renders the chart as a dependency of an umbrella chart. */
-@RequiresProgram("helm")
+/**
+ * Renders the chart as a dependency of an umbrella chart. It generates keys only with
+ * access to an API server.
+ */
+@RequiresProgram("kube-apiserver")
 class HelmDependencyTests {
 
 	private static final Path CHART = Path.of("../../..", "src", "deploy", "kubernetes", "chart");
@@ -29,8 +35,22 @@ class HelmDependencyTests {
 			- {name: membership-application, version: 0.1.0, alias: Stock_Service, condition: Stock_Service.enabled}
 			""";
 
+	private static KubernetesControlPlane kubernetes;
+
 	@TempDir
 	private Path umbrella;
+
+	@BeforeAll
+	static void start(@TempDir Path directory) {
+		kubernetes = new KubernetesControlPlane(directory);
+	}
+
+	@AfterAll
+	static void stop() {
+		if (kubernetes != null) {
+			kubernetes.close();
+		}
+	}
 
 	@Test
 	void eachAliasIsASeparateApplicationAndCluster() throws IOException {
@@ -67,11 +87,24 @@ class HelmDependencyTests {
 			.contains("Deployment/shop", "Secret/shop-gossip");
 	}
 
-	private List<JsonNode> render(String dependencies, String values) throws IOException {
+	@Test
+	void withoutAccessToTheClusterTheAdviceNamesTheValueOfTheAlias() throws IOException {
+		String values = "orders.image=a,Stock_Service.image=b,orders.encryption.existingSecret=own";
+		String advised = "Stock_Service.encryption.existingSecret=shop-stock-service-key";
+
+		assertThat(template(ALIASES, values, "client").output()).contains("--set " + advised);
+		assertThat(template(ALIASES, values + "," + advised, "client").isSuccess()).isTrue();
+	}
+
+	private ProgramResult template(String dependencies, String values, String dryRun) throws IOException {
 		Files.writeString(this.umbrella.resolve("Chart.yaml"),
 				"apiVersion: v2\nname: umbrella\nversion: 1.0.0\ndependencies:\n" + dependencies);
 		FileSystemUtils.copyRecursively(CHART, this.umbrella.resolve("charts/membership-application"));
-		ProgramResult result = ProgramResult.of("helm", "template", "shop", this.umbrella.toString(), "--set", values);
+		return kubernetes.tryHelm("template", "shop", this.umbrella.toString(), "--dry-run=" + dryRun, "--set", values);
+	}
+
+	private List<JsonNode> render(String dependencies, String values) throws IOException {
+		ProgramResult result = template(dependencies, values, "server");
 		assertThat(result.isSuccess()).as(result.output()).isTrue();
 		List<JsonNode> resources = new ArrayList<>();
 		for (Object resource : new Yaml().loadAll(result.output())) {
