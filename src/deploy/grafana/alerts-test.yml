@@ -482,3 +482,80 @@ tests:
       - expr: count_over_time(ALERTS{alertstate="firing"}[24m])
         eval_time: 24m
         exp_samples: []
+
+  - name: The maps of a member together approach their limit, and then shrink
+    interval: 15s
+    input_series:
+      - series: 'membership_map_usage{job="app",instance="a",membership_cluster="shop",map="flags"}'
+        values: '0.3x80'
+      - series: 'membership_map_usage{job="app",instance="a",membership_cluster="shop",map="tokens"}'
+        values: '0.1x7 0.55x39 0.1x32'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: []
+      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="MembershipMapsNearlyFull",instance="a"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 13m
+        exp_samples: []
+
+  - name: Half-full maps of several members or scrape jobs, a short peak, and a member that has exited are quiet
+    interval: 15s
+    input_series:
+      - series: 'membership_map_usage{job="app",instance="a",membership_cluster="shop",map="flags"}'
+        values: '0.5x80'
+      - series: 'membership_map_usage{job="pods",instance="a",membership_cluster="shop",map="flags"}'
+        values: '0.5x80'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
+      - series: 'membership_map_usage{job="app",instance="b",membership_cluster="shop",map="flags"}'
+        values: '0.5x7 0.9x3 0.5x68'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="b",membership_cluster="shop"}'
+        values: '0x80'
+      - series: 'membership_map_usage{job="app",instance="exited",membership_cluster="shop",map="flags"}'
+        values: '0.5x7 0.9'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="exited",membership_cluster="shop"}'
+        values: '0x8'
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[19m])
+        eval_time: 19m
+        exp_samples: []
+
+  # Only the running member is scraped. Each start takes over a minute, and Kubernetes' delay grows to five.
+  - name: Newcomers with another key or cluster name keep failing to start, and are then corrected
+    interval: 15s
+    input_series:
+      - series: 'membership_drops_total{job="app",instance="a",membership_cluster="shop",reason="decryption_failed"}'
+        values: '3x4 6x4 9x6 12x8 15x14 18x24 21x24 24x24 27x24 30x60'
+      - series: 'membership_drops_total{job="app",instance="a",membership_cluster="shop",reason="label_mismatch"}'
+        values: '3x4 6x4 9x6 12x8 15x14 18x24 21x24 24x24 27x24 30x60'
+    promql_expr_test:
+      - expr: count by (alertname) (count_over_time(ALERTS{alertstate="firing"}[25m]) >= 100)
+        eval_time: 36m
+        exp_samples:
+          - {labels: '{alertname="MembershipEncryptionMismatch"}', value: 1}
+          - {labels: '{alertname="MembershipClusterNameMismatch"}', value: 1}
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 46m
+        exp_samples: []
+
+  - name: A catalog is full, first briefly and then for good
+    interval: 15s
+    input_series:
+      - series: 'membership_services_omitted{job="app",instance="a",membership_cluster="shop"}'
+        values: '3x8 0x10 40x40'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x80'
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[8m])
+        eval_time: 8m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="MembershipCatalogFull"}', value: 1}

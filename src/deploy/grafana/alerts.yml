@@ -177,6 +177,18 @@ groups:
 
       # The remaining rules stay silent without the optional modules.
 
+      # All maps of a member share one limit, which membership_memory_usage_ratio does not include.
+      - alert: MembershipMapsNearlyFull
+        expr: >-
+          max by (membership_cluster, instance) (sum without (map) (membership_map_usage)) > 0.8
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The replicated maps of {{ $labels.instance }} use {{ $value | humanizePercentage }} of their limit"
+          description: "At the limit, a put that adds data fails in every map. Find the largest map in /actuator/cluster, and remove keys or give them a time to live. Otherwise, increase the heap or membership.limits.memory on all instances."
+
       # Before the first full sync, the age is NaN, or absent in VictoriaMetrics.
       - alert: MembershipServicesNotSynced
         expr: >-
@@ -188,6 +200,17 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot sync its services with a catalog"
           description: "Find the catalog in the log or /actuator/clusterservices/local, and check its address and token."
+
+      - alert: MembershipCatalogFull
+        expr: >-
+          membership_services_omitted > 0
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The service catalog of {{ $labels.instance }} is full, and omits {{ $value }} instance(s)"
+          description: "It does not call the omitted instances. Increase the heap, or raise membership.limits.memory."
 
       - alert: MembershipJobWithoutOwner
         expr: >-
@@ -232,9 +255,12 @@ groups:
 
       # A misnamed instance looks like a healthy cluster of one, or keeps failing to start. Either way, it keeps trying its seeds.
       # The window covers the longest delay of a crash loop, and a single burst leaves it before the alert fires.
+      # A firing alert uses a longer window, because a slow start adds to that delay.
       - alert: MembershipClusterNameMismatch
         expr: >-
           max by (membership_cluster) (increase(membership_drops_total{reason="label_mismatch"}[6m])) > 1.5
+          or max by (membership_cluster) (increase(membership_drops_total{reason="label_mismatch"}[9m])) > 1.5
+            and on (membership_cluster) ALERTS{alertname="MembershipClusterNameMismatch", alertstate="firing"}
         for: 8m
         labels:
           severity: warning
@@ -246,6 +272,8 @@ groups:
       - alert: MembershipEncryptionMismatch
         expr: >-
           max by (membership_cluster) (increase(membership_drops_total{reason=~"decryption_failed|not_encrypted|unexpected_encryption|tls_refused"}[6m])) > 1.5
+          or max by (membership_cluster) (increase(membership_drops_total{reason=~"decryption_failed|not_encrypted|unexpected_encryption|tls_refused"}[9m])) > 1.5
+            and on (membership_cluster) ALERTS{alertname="MembershipEncryptionMismatch", alertstate="firing"}
         for: 7m
         labels:
           severity: warning

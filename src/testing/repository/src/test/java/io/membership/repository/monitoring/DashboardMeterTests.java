@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.membership.channel.internal.metrics.StateMeters;
+import io.membership.channel.internal.metrics.TopicMeters;
 import io.membership.repository.AllMeters;
 import io.membership.spring.internal.metrics.ClusterMeters;
 import io.membership.spring.internal.spi.MeterDefinition;
@@ -21,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 /** The dashboards and the alert rules against the list of all meters. */
 @Tag("checks")
@@ -35,6 +38,19 @@ class DashboardMeterTests {
 		.stream()
 		.flatMap((meter) -> series(meter).map((series) -> Map.entry(series, meter)))
 		.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+
+	/**
+	 * The gauges that need no alert, each with the gauges whose alerts cover its limit.
+	 * The list is empty if no limit on the value can stop a write.
+	 */
+	private static final Map<String, List<String>> GAUGES_WITHOUT_ALERT = Map.ofEntries(
+			entry("membership.broadcast.queue.depth", List.of("membership.memory.usage")),
+			entry("membership.broadcast.queue.bytes", List.of("membership.memory.usage")),
+			entry("membership.map.entries", List.of("membership.map.usage")),
+			entry("membership.channel.size", List.of("membership.map.usage")),
+			entry("membership.services.instances", List.of("membership.services.omitted")),
+			entry("membership.info", List.of()), entry("membership.push.pull.age", List.of()),
+			entry("membership.channel.caught.up", List.of()), entry("membership.quorum", List.of()));
 
 	@Test
 	void everySeriesOfTheDashboardAndTheRulesIsAMeter() throws IOException {
@@ -76,14 +92,35 @@ class DashboardMeterTests {
 	}
 
 	@Test
+	void everyMeterOfTheChannelsModuleHasAPanel() throws IOException {
+		assertThat(metersIn(PrometheusQuery.ofDashboards())).containsAll(StateMeters.DEFINITIONS)
+			.containsAll(TopicMeters.DEFINITIONS);
+	}
+
+	@Test
+	void everyGaugeHasAnAlertUnlessItIsKnownNotToMeasureALimit() throws IOException {
+		List<MeterDefinition> alerted = metersIn(PrometheusQuery.ofAlertRules());
+
+		assertThat(AllMeters.list()).filteredOn((meter) -> meter.type() == Meter.Type.GAUGE && !alerted.contains(meter))
+			.extracting(MeterDefinition::name)
+			.as("gauges without an alert; if one measures a limit that can stop writes, add a rule to alerts.yml")
+			.containsExactlyInAnyOrderElementsOf(GAUGES_WITHOUT_ALERT.keySet());
+		GAUGES_WITHOUT_ALERT.values()
+			.forEach((limits) -> assertThat(alerted).extracting(MeterDefinition::name).containsAll(limits));
+	}
+
+	/** The usage of maps only adds lines to a panel that works without them. */
+	@Test
 	void theMainDashboardNeedsNoOptionalModule() {
 		JsonNode panels = JsonMapper.shared()
 			.readTree(PrometheusQuery.GRAFANA_FOLDER.resolve("dashboard.json"))
 			.path("panels");
 		assertThat(panels).isNotEmpty();
 		assertThat(seriesIn(new PrometheusQuery("all", panels.findValuesAsString("expr").toString())))
+			.filteredOn((series) -> !series.equals("membership_map_usage"))
 			.extracting(METERS::get)
 			.isSubsetOf(ClusterMeters.DEFINITIONS);
+		assertThat(panels).noneMatch((panel) -> panel.at("/targets/0/expr").asString().contains("membership_map_"));
 	}
 
 	@Test
@@ -120,6 +157,10 @@ class DashboardMeterTests {
 			.flatMap(List::stream)
 			.filter((query) -> !query.expression().contains("(ALERTS{"))
 			.toList();
+	}
+
+	private static List<MeterDefinition> metersIn(List<PrometheusQuery> queries) {
+		return queries.stream().flatMap((query) -> seriesIn(query).stream()).map(METERS::get).toList();
 	}
 
 	private static Set<String> seriesIn(PrometheusQuery query) {

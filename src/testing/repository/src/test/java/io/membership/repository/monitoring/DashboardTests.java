@@ -11,7 +11,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
+import io.membership.channel.ReplicatedMap;
+import io.membership.channel.ReplicatedMaps;
 import io.membership.internal.wire.MessageType;
 import io.membership.jobs.OnOwner;
 import io.membership.testing.PrometheusQuery;
@@ -24,6 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -110,6 +116,17 @@ class DashboardTests {
 	}
 
 	@Test
+	void aNearlyFullMapIsShownAsMemoryUsageAndRaisesItsAlert() throws IOException {
+		awaitValues(2,
+				PrometheusQuery.ofDashboards()
+					.stream()
+					.filter((query) -> query.origin().contains("Memory usage"))
+					.map((query) -> query.expression() + " > 0.8")
+					.collect(Collectors.joining(" or ")));
+		eventually(() -> assertThat(this.prometheus.alerts()).contains("MembershipMapsNearlyFull"));
+	}
+
+	@Test
 	void theServiceOfTheMemberThatFailedIsCriticalAndTheOthersAreInSync() throws Exception {
 		for (String expected : List.of("membership_services_instances{status=\"passing\"} == 2",
 				"membership_services_instances{status=\"critical\"} == 1", "membership_services_out_of_sync == 0",
@@ -150,6 +167,7 @@ class DashboardTests {
 	private SampleProcess member(Path logs, String name, Map<String, Object> properties) {
 		Map<String, Object> all = new HashMap<>(properties);
 		all.put("membership.cluster-name", "shop");
+		all.put("membership.limits.memory", "16MB");
 		all.put("spring.main.sources", Workload.class.getName());
 		SampleProcess member = new SampleProcess(logs, name, all);
 		this.members.add(member);
@@ -160,9 +178,19 @@ class DashboardTests {
 		eventually(() -> assertThat(this.prometheus.queryValues(expression)).as(expression).hasSize(count));
 	}
 
-	/** Adds two jobs, which the sample application does not have. */
+	/**
+	 * Adds two jobs and a nearly full map, which the sample application does not have.
+	 */
 	@EnableScheduling
 	public static class Workload {
+
+		@Bean
+		ReplicatedMap<String> documents(ReplicatedMaps maps) {
+			return maps.create("documents", ParameterizedTypeReference.<String>forType(String.class),
+					() -> IntStream.range(0, 48)
+						.boxed()
+						.collect(Collectors.toMap(String::valueOf, (_) -> "x".repeat(50_000))));
+		}
 
 		@OnOwner("billing")
 		@Scheduled(initialDelayString = "365d", fixedRateString = "365d")

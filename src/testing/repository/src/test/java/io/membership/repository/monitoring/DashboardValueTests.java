@@ -146,6 +146,24 @@ class DashboardValueTests {
 			.containsEntry(cluster + " node-b event", 1.0);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "fast", "slow" })
+	void theMapsOfAMemberAreAddedUpAgainstTheirCommonLimit(String cluster) throws IOException {
+		assertThat(values(target("Memory usage", 1), cluster, END)).containsOnly(entry(cluster + " node-a", 0.75),
+				entry(cluster + " node-b", 0.9));
+		assertThat(values(target("Map limit used"), cluster, END)).containsOnly(entry(cluster, 0.9));
+		assertThat(values(target("Usage by map"), cluster, END)).containsOnly(entry("billing " + cluster, 0.4),
+				entry("tokens " + cluster, 0.5));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "fast", "slow" })
+	void aMemberWithTwoChannelsToFetchIsCountedOnce(String cluster) throws IOException {
+		assertThat(values(target("Members catching up"), cluster, END)).containsOnly(entry(cluster, 1.0));
+		assertThat(values(target("Channels catching up"), cluster, END)).containsOnly(entry(cluster + " node-a", 0.0),
+				entry(cluster + " node-b", 2.0));
+	}
+
 	@Test
 	void aClusterWithoutANameIsShownSeparately() throws IOException {
 		assertThat(values(target("Alive"), ".*", END)).containsOnly(entry("fast", 2.0), entry("slow", 2.0),
@@ -229,10 +247,16 @@ class DashboardValueTests {
 				add(member, name, tags, switch (name) {
 					case "membership_members" -> (time) -> tags.contains("alive") ? 2 : tags.contains("failed") ? 1 : 0;
 					case "membership_quorum", "membership_job_owner" -> (time) -> first ? 1 : 0;
+					case "membership_memory_usage_ratio" -> (_) -> 0.01;
+					case "membership_map_usage" -> (_) -> first ? 0.25 : 0.4;
+					case "membership_channel_caught_up" -> (_) -> first ? 1 : 0;
 					default -> (time) -> (meter.type() == Meter.Type.COUNTER) ? 1000 + time : 1;
 				});
 			}
 		}
+		add(member, "membership_map_usage", ",map=\"tokens\"", (_) -> 0.5);
+		add(member, "membership_channel_caught_up", ",channel=\"digested\"", (_) -> first ? 1 : 0);
+		add(member, "membership_channel_size_bytes", ",channel=\"digested\"", (_) -> Double.NaN);
 		add(member, "membership_job_owner", ",membership_job=\"orphan\"", (time) -> 0);
 		add(member, "ALERTS", ",alertname=\"MembershipAlone\",severity=\"critical\",alertstate=\"firing\"",
 				(time) -> 1);

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -50,7 +51,10 @@ class IncidentDrillTests {
 	/** Some alerts count the events of the last five minutes. */
 	private static final Duration RESOLUTION_LIMIT = Duration.ofMinutes(6);
 
-	private static final Duration FLAPPING_RESOLUTION_LIMIT = Duration.ofMinutes(11);
+	/** These outlast the pauses of a crash loop. */
+	private static final Set<String> CRASH_LOOP_ALERTS = Set.of("MembershipFlapping", "MembershipEncryptionMismatch");
+
+	private static final Duration CRASH_LOOP_RESOLUTION_LIMIT = Duration.ofMinutes(11);
 
 	private static final String EXITED = "has failed: its process has exited";
 
@@ -256,8 +260,8 @@ class IncidentDrillTests {
 			situation.recovery.accept(deployment);
 			Duration recovered = advanceTo(deployment, end.plus(RECOVERY_LIMIT));
 			Timeline timeline = new Timeline(start, end,
-					advanceTo(deployment, end.plus(situation.lastingAlerts.contains("MembershipFlapping")
-							? FLAPPING_RESOLUTION_LIMIT : RESOLUTION_LIMIT)));
+					advanceTo(deployment, end.plus(Collections.disjoint(situation.lastingAlerts, CRASH_LOOP_ALERTS)
+							? RESOLUTION_LIMIT : CRASH_LOOP_RESOLUTION_LIMIT)));
 
 			List<PanelValue> healthy = healthyPanels(deployment.running().size());
 			Set<String> titles = Stream.concat(situation.panels.stream(), healthy.stream())
