@@ -34,8 +34,6 @@ public final class PendingWorkLifecycle extends MembershipLifecycle {
 
 	private final RunningListeners listeners;
 
-	private volatile boolean running;
-
 	public PendingWorkLifecycle(ConfigurableApplicationContext context, RunningListeners listeners) {
 		super(LifecyclePhases.PENDING_WORK);
 		this.context = context;
@@ -43,13 +41,7 @@ public final class PendingWorkLifecycle extends MembershipLifecycle {
 	}
 
 	@Override
-	public void start() {
-		this.running = true;
-	}
-
-	@Override
 	protected CompletableFuture<?> stopAsync() {
-		this.running = false;
 		long deadline = System.nanoTime() + MAX_TASK_WAIT.toNanos();
 		// Listeners come first, because they may submit tasks.
 		this.listeners.await(MAX_TASK_WAIT);
@@ -71,11 +63,6 @@ public final class PendingWorkLifecycle extends MembershipLifecycle {
 			return pool.isRunning() && pool.getQueueSize() + pool.getActiveCount() > 0;
 		}
 		return executor instanceof ThreadPoolTaskScheduler pool && pool.isRunning() && pool.getActiveCount() > 0;
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.running;
 	}
 
 }

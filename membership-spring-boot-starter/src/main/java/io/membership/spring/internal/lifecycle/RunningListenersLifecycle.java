@@ -20,21 +20,13 @@ public final class RunningListenersLifecycle extends MembershipLifecycle {
 
 	private final RunningListeners listeners;
 
-	private volatile boolean running;
-
 	public RunningListenersLifecycle(RunningListeners listeners) {
 		super(LifecyclePhases.RUNNING_LISTENERS);
 		this.listeners = listeners;
 	}
 
 	@Override
-	public void start() {
-		this.running = true;
-	}
-
-	@Override
 	protected CompletableFuture<?> stopAsync() {
-		this.running = false;
 		List<Thread> unfinished = this.listeners.await(MAX_TASK_WAIT);
 		if (!unfinished.isEmpty()) {
 			Throwable stack = new Throwable("The current stack of " + unfinished.get(0).getName());
@@ -46,11 +38,6 @@ public final class RunningListenersLifecycle extends MembershipLifecycle {
 					unfinished.size(), MAX_TASK_WAIT.toSeconds(), stack);
 		}
 		return CompletableFuture.completedFuture(null);
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.running;
 	}
 
 }

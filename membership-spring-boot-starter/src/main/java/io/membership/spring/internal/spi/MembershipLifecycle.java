@@ -23,9 +23,22 @@ public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastr
 
 	private final int phase;
 
+	private volatile boolean running;
+
 	/** The phase is one of the {@link LifecyclePhases}. */
 	protected MembershipLifecycle(int phase) {
 		this.phase = phase;
+	}
+
+	@Override
+	public void start() {
+		this.running = true;
+	}
+
+	/** Returns whether {@link #start()} has been called, and no stop has begun since. */
+	@Override
+	public boolean isRunning() {
+		return this.running;
 	}
 
 	/**
@@ -33,7 +46,9 @@ public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastr
 	 * @return completes, normally or exceptionally, when the next phase may stop; must
 	 * complete, because the shutdown of the application waits for it
 	 */
-	protected abstract CompletableFuture<?> stopAsync();
+	protected CompletableFuture<?> stopAsync() {
+		return CompletableFuture.completedFuture(null);
+	}
 
 	protected void onStopFailure(Throwable failure) {
 		logger.warn("{} did not stop cleanly", getClass().getSimpleName(), failure);
@@ -41,6 +56,7 @@ public abstract class MembershipLifecycle implements SmartLifecycle, AopInfrastr
 
 	/** Initiates the stop; the future always completes normally. */
 	private CompletableFuture<?> stopAndReportFailure() {
+		this.running = false;
 		CompletableFuture<?> end;
 		try {
 			end = stopAsync();

@@ -1,7 +1,5 @@
 package io.membership.bus.autoconfigure;
 
-import java.util.concurrent.CompletableFuture;
-
 import io.membership.internal.spi.ArrivalSteps;
 import io.membership.spring.internal.spi.ClusterRuntime;
 import io.membership.spring.internal.spi.LifecyclePhases;
@@ -16,8 +14,6 @@ final class RefusalCheckLifecycle extends MembershipLifecycle {
 
 	private final ClusterRuntime runtime;
 
-	private volatile boolean running;
-
 	RefusalCheckLifecycle(ClusterRuntime runtime) {
 		super(LifecyclePhases.MODULES);
 		this.runtime = runtime;
@@ -29,18 +25,7 @@ final class RefusalCheckLifecycle extends MembershipLifecycle {
 			this.runtime
 				.awaitDuringStartup(this.runtime.cluster().memberlist().onArrival(ArrivalSteps::whenNotRefused));
 		}
-		this.running = true;
-	}
-
-	@Override
-	protected CompletableFuture<?> stopAsync() {
-		this.running = false;
-		return CompletableFuture.completedFuture(null);
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.running;
+		super.start();
 	}
 
 }

@@ -16,30 +16,17 @@ final class JobInterruptLifecycle extends MembershipLifecycle {
 
 	private final ApplicationContext context;
 
-	private volatile boolean running;
-
 	JobInterruptLifecycle(ApplicationContext context) {
 		super(LifecyclePhases.JOB_INTERRUPT);
 		this.context = context;
 	}
 
 	@Override
-	public void start() {
-		this.running = true;
-	}
-
-	@Override
 	protected CompletableFuture<?> stopAsync() {
-		this.running = false;
 		// Look the guard up. If it were injected, Spring would stop this bean first, and
 		// jobs would be interrupted before the guard has waited for them.
 		this.context.getBean(GuardPostProcessor.class).interruptCalls();
 		return CompletableFuture.completedFuture(null);
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.running;
 	}
 
 }

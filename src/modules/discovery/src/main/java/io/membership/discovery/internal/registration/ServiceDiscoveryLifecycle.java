@@ -21,8 +21,6 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 	/** The subscription survives a restart. */
 	private boolean subscribed;
 
-	private volatile boolean running;
-
 	public ServiceDiscoveryLifecycle(ServiceDiscovery discovery, ServiceEventPublisher eventPublisher) {
 		super(LifecyclePhases.MODULES);
 		this.discovery = discovery;
@@ -31,11 +29,11 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 
 	@Override
 	public void start() {
-		if (this.running) {
+		if (isRunning()) {
 			return;
 		}
 		this.discovery.start();
-		this.running = true;
+		super.start();
 		if (!this.subscribed) {
 			this.subscribed = true;
 			this.eventPublisher.subscribe(this.discovery.catalog());
@@ -44,15 +42,9 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 
 	@Override
 	protected CompletableFuture<?> stopAsync() {
-		this.running = false;
 		this.discovery.close();
 		this.eventPublisher.onDiscoveryStopped();
 		return CompletableFuture.completedFuture(null);
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.running;
 	}
 
 }

@@ -53,8 +53,6 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	/** Whether the application has been registered since it was last drained. */
 	private volatile boolean drainRequired;
 
-	private volatile boolean running;
-
 	private volatile boolean registered;
 
 	private @Nullable ApplicationContext context;
@@ -81,7 +79,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	public void start() {
 		// Reload the settings, because the member may have started under a new name.
 		this.service.refresh();
-		this.running = true;
+		super.start();
 		if (this.service.hasPort()) {
 			registerApplication();
 		}
@@ -96,7 +94,7 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	 */
 	@Override
 	public void onPortAvailable() {
-		if (this.running) {
+		if (isRunning()) {
 			registerApplication();
 		}
 	}
@@ -121,7 +119,6 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 
 	@Override
 	protected CompletableFuture<?> stopAsync() {
-		this.running = false;
 		return deregisterAndDrain();
 	}
 
@@ -169,17 +166,12 @@ public final class ServiceRegistrationLifecycle extends MembershipLifecycle impl
 	}
 
 	@Override
-	public boolean isRunning() {
-		return this.running;
-	}
-
-	@Override
 	public int getOrder() {
 		return HIGHEST_PRECEDENCE;
 	}
 
 	private synchronized void registerApplication() {
-		if (this.registered || !this.running) {
+		if (this.registered || !isRunning()) {
 			return;
 		}
 		checkSize();
