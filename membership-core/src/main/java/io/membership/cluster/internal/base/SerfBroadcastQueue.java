@@ -133,19 +133,13 @@ public final class SerfBroadcastQueue {
 		}
 	}
 
-	/**
-	 * Checks the depth of the queue.
-	 * @return whether it logged a warning
-	 */
-	boolean pruneAndWarnIfDeep(int depthWarning, long now) {
+	void pruneAndWarnIfDeep(int depthWarning, long now) {
 		// The limit can depend on the cluster size, so it may have dropped since the last
 		// insertion.
 		this.queue.prune(this.maxDepth.getAsInt());
-		if (this.queue.size() < depthWarning || !this.warningRateLimit.tryAcquire(now)) {
-			return false;
+		if (this.queue.size() >= depthWarning && this.warningRateLimit.tryAcquire(now)) {
+			logger.warn("The {} queue has {} broadcasts waiting to be gossiped", this.name, this.queue.size());
 		}
-		logger.warn("The {} queue has {} broadcasts waiting to be gossiped", this.name, this.queue.size());
-		return true;
 	}
 
 }

@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -152,16 +151,9 @@ public final class SeedResolver {
 		return (bound.isLoopbackAddress() && !sameFamily.isEmpty()) ? sameFamily : addresses;
 	}
 
-	/** Resolves seeds; the results are in the same order. */
-	CompletableFuture<List<Lookup>> resolveAll(Collection<String> seeds) {
-		return resolveAll(seeds, new ArrayList<>());
-	}
-
-	private CompletableFuture<List<Lookup>> resolveAll(Collection<String> seeds,
-			List<CompletableFuture<Lookup>> lookups) {
+	private CompletableFuture<?> resolveAll(Collection<String> seeds, List<CompletableFuture<Lookup>> lookups) {
 		seeds.forEach((seed) -> lookups.add(resolve(seed)));
-		return CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new))
-			.thenApply((done) -> lookups.stream().map(CompletableFuture::join).toList());
+		return CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new));
 	}
 
 	/**

@@ -57,9 +57,8 @@ final class ListedCache {
 	/**
 	 * Records a change, before it is applied to the caches.
 	 * @param key the key; {@code null} for all entries
-	 * @return the time of the change
 	 */
-	long recordChange(@Nullable Object key) {
+	void recordChange(@Nullable Object key) {
 		long time = this.logicalClock.incrementAndGet();
 		if (key != null) {
 			this.changeTimesBySlot.accumulateAndGet(slotOf(key), time, Math::max);
@@ -67,7 +66,6 @@ final class ListedCache {
 		else {
 			this.lastClearTime.accumulateAndGet(time, Math::max);
 		}
-		return time;
 	}
 
 	/**
