@@ -88,4 +88,14 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<!-- The long simulations of the map run for minutes, so the optimizing compiler pays off. -->
+		<profile>
+			<id>full</id>
+			<properties>
+				<test.jit>4</test.jit>
+			</properties>
+		</profile>
+	</profiles>
 </project>
