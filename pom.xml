@@ -95,6 +95,10 @@
 		<test.heap>1g</test.heap>
 		<!-- JVMs that share the test classes of a module. Each pays for its warm-up, so most modules use one. -->
 		<forkCount>1</forkCount>
+		<!-- The build takes as long as its longest chain of modules. These modules add a JVM, which computes while another
+			waits for a socket or a timer. The first value is for those that are built alone. -->
+		<test.forks.alone>3</test.forks.alone>
+		<test.forks.chain>2</test.forks.chain>
 		<!-- Most tests end before the optimizing compiler pays off. Long campaigns are faster with -Dtest.jit=4. -->
 		<test.jit>1</test.jit>
 		<!-- Further options of the JVMs that run tests. -->
@@ -103,6 +107,8 @@
 		<test.timeout>20 m</test.timeout>
 		<!-- The serial collector needs the least CPU time. A JVM does not start if JAVA_TOOL_OPTIONS selects a second one. -->
 		<test.gc>-XX:+UseSerialGC -XX:-UseG1GC -XX:-UseParallelGC -XX:-UseShenandoahGC -XX:-UseZGC</test.gc>
+		<!-- Set by the profile linux. -->
+		<test.pages/>
 		<!-- How long Jazzer runs each @Property, and a regular expression that selects them. -->
 		<fuzz>3s</fuzz>
 		<fuzz.only>.</fuzz.only>
@@ -281,7 +287,7 @@
 					<configuration>
 						<!-- The bytecode comes from javac, and verifying it slows down each start of Spring. The JVM would warn
 							about class data sharing whenever Mockito attaches its agent. -->
-						<argLine>@{argLine} -Xmx${test.heap} -XX:TieredStopAtLevel=${test.jit} -XX:ReservedCodeCacheSize=240m ${test.gc} -Xms256m -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-PrintWarnings -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true ${test.options}</argLine>
+						<argLine>@{argLine} -Xmx${test.heap} -XX:TieredStopAtLevel=${test.jit} -XX:ReservedCodeCacheSize=240m ${test.gc} ${test.pages} -Xms256m -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-PrintWarnings -XX:+EnableDynamicAgentLoading -Djdk.attach.allowAttachSelf=true --enable-native-access=ALL-UNNAMED -Djava.awt.headless=true ${test.options}</argLine>
 						<statelessTestsetInfoReporter>
 							<disable>${test.quiet}</disable>
 						</statelessTestsetInfoReporter>
@@ -299,6 +305,8 @@
 							<interop.required>${interop.required}</interop.required>
 							<!-- Variables such as SERVER_PORT in the developer's environment must not configure the tests. -->
 							<spring.getenv.ignore>true</spring.getenv.ignore>
+							<!-- Each SSLContext passes its key through a key store in memory, by default with 10,000 rounds of PBKDF2. -->
+							<keystore.pkcs12.keyPbeIterationCount>1</keystore.pkcs12.keyPbeIterationCount>
 						</systemPropertyVariables>
 						<!-- These are read without Spring. -->
 						<excludedEnvironmentVariables>POD_IP,SERF_RPC_ADDR,SERF_RPC_AUTH</excludedEnvironmentVariables>
@@ -614,6 +622,9 @@
 			<properties>
 				<excludedGroups/>
 				<test.quiet>false</test.quiet>
+				<!-- Some tests measure real time, so each JVM needs a core. -->
+				<test.forks.alone>2</test.forks.alone>
+				<test.forks.chain>1</test.forks.chain>
 				<interop.required>true</interop.required>
 				<fuzz.only>FuzzTests</fuzz.only>
 			</properties>
@@ -639,6 +650,18 @@
 				<module>src/benchmarks/jvm-peers</module>
 				<module>src/benchmarks/discovery</module>
 			</modules>
+		</profile>
+		<!-- Huge pages save the tests some CPU time. Only Linux has the option, and it warns if the kernel has them disabled. -->
+		<profile>
+			<id>linux</id>
+			<activation>
+				<os>
+					<name>linux</name>
+				</os>
+			</activation>
+			<properties>
+				<test.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</test.pages>
+			</properties>
 		</profile>
 		<!-- A test that is selected with -Dtest runs regardless of its tags. -->
 		<profile>

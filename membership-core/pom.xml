@@ -16,7 +16,7 @@
 	<properties>
 		<module.name>io.membership.core</module.name>
 		<japicmp.skip>false</japicmp.skip>
-		<forkCount>2</forkCount>
+		<forkCount>${test.forks.alone}</forkCount>
 	</properties>
 
 	<dependencies>

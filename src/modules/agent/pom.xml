@@ -16,6 +16,7 @@
 
 	<properties>
 		<module.name>io.membership.agent</module.name>
+		<forkCount>${test.forks.chain}</forkCount>
 	</properties>
 
 	<dependencies>

@@ -16,6 +16,7 @@
 
 	<properties>
 		<module.name>io.membership.discovery</module.name>
+		<forkCount>${test.forks.chain}</forkCount>
 	</properties>
 
 	<dependencies>

@@ -17,6 +17,7 @@
 	<properties>
 		<module.name>io.membership.test</module.name>
 		<japicmp.skip>false</japicmp.skip>
+		<forkCount>${test.forks.chain}</forkCount>
 	</properties>
 
 	<dependencies>
