@@ -335,7 +335,7 @@ class HelmChartTests {
 	@Verifies("kubernetes-key")
 	void theKeySurvivesUpgradeRollbackAndReinstallation() {
 		install("orders", "replicas=1");
-		pods("orders", 1);
+		completeRollout("orders");
 		List<JsonNode> secrets = secrets();
 
 		helm("upgrade", "orders", CHART, "--reuse-values", "--set", "image=orders:2");
