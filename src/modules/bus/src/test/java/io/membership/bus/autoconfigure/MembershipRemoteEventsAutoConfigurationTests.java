@@ -11,6 +11,7 @@ import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.bus.cache.ClusterCaches;
 import io.membership.bus.internal.properties.RemoteEventsProperties;
 import io.membership.channel.autoconfigure.MembershipChannelsAutoConfiguration;
+import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.TestApplications;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -42,9 +43,9 @@ import org.springframework.context.aot.ApplicationContextAotGenerator;
 import org.springframework.context.event.EventListener;
 import org.springframework.javapoet.ClassName;
 
+import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Ahead-of-time processing, refresh and failure analysis of remote events. */
@@ -110,9 +111,20 @@ class MembershipRemoteEventsAutoConfigurationTests {
 			"membership.protocol=memberlist membership.remote-events.enabled=off" })
 	@Tag("ci")
 	void aRemoteEventStaysLocalIfTheBusIsSwitchedOff(String properties) {
-		ConfigurableApplicationContext context = this.applications.run(properties.split(" "));
+		TestApplications shops = this.applications.withSources(Shop.class);
+		Shop other = shops.start("other").getBean(Shop.class);
+		ConfigurableApplicationContext context = shops.start("off", properties.split(" "));
 		assertThat(context.getBeanNamesForType(ClusterCaches.class)).isEmpty();
-		assertThatNoException().isThrownBy(() -> context.publishEvent(new PriceChanged("tea")));
+		// Only a member with Serf's protocol can join the other.
+		context.getBeanProvider(Cluster.class)
+			.ifAvailable((member) -> eventually(() -> assertThat(member.allMembers()).hasSize(2)));
+		context.publishEvent(new PriceChanged("tea"));
+		assertThat(context.getBean(Shop.class).heard).containsExactly("tea");
+		// A shutdown waits for unsent events, so this one would arrive before the next.
+		context.close();
+		shops.start("on").publishEvent(new PriceChanged("milk"));
+		eventually(() -> assertThat(other.heard).contains("milk"));
+		assertThat(other.heard).containsExactly("milk");
 	}
 
 	@Test
@@ -135,6 +147,17 @@ class MembershipRemoteEventsAutoConfigurationTests {
 			.run((context) -> assertThat(context).doesNotHaveBean(MeterBinder.class)
 				.doesNotHaveBean(CacheMeterBinderProvider.class)
 				.hasSingleBean(ClusterCaches.class));
+	}
+
+	static class Shop {
+
+		private final List<String> heard = new CopyOnWriteArrayList<>();
+
+		@EventListener
+		void on(PriceChanged event) {
+			this.heard.add(event.product());
+		}
+
 	}
 
 	static class LibraryListener {
