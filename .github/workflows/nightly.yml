@@ -83,14 +83,14 @@ jobs:
           ./mvnw -B test -pl membership-core -am -Dtest=DetectorExperimentTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dmembership.detector.report=true -Dtest.jit=4
 
-  # Do the security tests notice a broken protection? Each group is a file in src/testing/mutants.
+  # Do the tests notice a broken promise? Each group is a file in src/testing/mutants.
   mutants:
     runs-on: ubuntu-latest
     timeout-minutes: 330
     strategy:
       fail-fast: false
       matrix:
-        group: [encryption, endpoints, mdns, members, packets, requests, streams, tls]
+        group: [encryption, endpoints, maps, mdns, members, packets, requests, startup, streams, tls]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-java@v5

@@ -3,6 +3,8 @@ package io.membership.gossip;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +18,7 @@ import io.membership.Keyring;
 import io.membership.gossip.internal.sync.Arrival;
 import io.membership.internal.spi.AnnouncingSeedProvider;
 import io.membership.internal.spi.ArrivalSteps;
+import io.membership.internal.spi.CompositeSeedProvider;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -23,6 +26,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +57,9 @@ class SeedEvidenceTests {
 		assertThat(bus).isNotDone();
 		advance(10);
 		assertThat(bus).isCompletedExceptionally();
+		CompletableFuture<?> later = await(member, ArrivalSteps::whenNotRefused);
+		advance(1);
+		assertThat(later).isCompletedExceptionally();
 		assertThat(failure(member)).contains("membership.cluster-name");
 	}
 
@@ -123,6 +130,74 @@ class SeedEvidenceTests {
 		SimulatedMember member = startAt(unusedAddress(), "orders", RIGHT,
 				new Row(established("orders", WRONG).joinAddress(), expired));
 		advance(11);
+		assertThat(state(member)).isEqualTo(expected);
+	}
+
+	/** Each answer comes after the timeout, and stands in for the next one. */
+	@ParameterizedTest
+	@CsvSource({ "true, FIRST", "false, REFUSED" })
+	void anExpiredAddressOfASlowSourceCannotRefuse(boolean expired, ArrivalState expected) {
+		SimulatedMember stranger = startAt(new InetSocketAddress("127.0.0.1", 7001), "orders", WRONG, listing());
+		advance(11);
+		SimulatedMember member = startAt(new InetSocketAddress("127.0.0.1", 7002), "orders", RIGHT,
+				new CompositeSeedProvider() {
+
+					@Override
+					public List<SeedProvider> parts() {
+						return List.of(new Row(stranger.joinAddress(), expired));
+					}
+
+					@Override
+					public CompletableFuture<?> whenAnnounced(SeedProvider part) {
+						CompletableFuture<Void> late = new CompletableFuture<>();
+						InternalMemberlist.of(stranger.memberlist())
+							.runtime()
+							.schedule(Duration.ofSeconds(6).toNanos(), () -> late.complete(null));
+						return late;
+					}
+
+				});
+		advance(30);
+		assertThat(state(member)).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "orders, false, FIRST", "billing, false, FIRST", "orders, true, REFUSED" })
+	@Verifies("startup-refusal")
+	void anAddressOfTheSnapshotCannotRefuse(String application, boolean alsoASeed, ArrivalState expected,
+			@TempDir Path directory) throws IOException {
+		SimulatedCluster serf = SimulatedCluster.of(0).seed(11).start();
+		SimulatedMember stranger = serf.start("stranger",
+				(config) -> config.withMemberlist((gossip) -> gossip.withLabel(WRONG)));
+		InternalMemberlist.of(stranger.memberlist()).setApplicationName(application);
+		serf.advance(Duration.ofSeconds(11));
+		Path file = Files.writeString(directory.resolve("snapshot"), "alive: former " + stranger.joinAddress() + "\n");
+		SeedProvider provider = alsoASeed ? listing(stranger.address()) : listing();
+		SimulatedMember member = serf.start("new",
+				(config) -> config.withSnapshot((snapshot) -> snapshot.withPath(file))
+					.withMemberlist(
+							(gossip) -> gossip.withLabel(RIGHT).withSeeds((seeds) -> seeds.withProvider(provider))));
+		InternalMemberlist.of(member.memberlist()).setApplicationName("orders");
+		serf.advance(Duration.ofSeconds(12));
+		assertThat(state(member)).isEqualTo(expected);
+		member.stop();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, FIRST", "false, REFUSED" })
+	void aRefusalEndsWithItsMemberButNotWithABrokenConnection(boolean exits, ArrivalState expected) {
+		SimulatedMember refusing = established("orders", RIGHT);
+		SimulatedMember member = start("orders", WRONG, refusing.address());
+		advance(2);
+		if (exits) {
+			refusing.stop();
+		}
+		else {
+			refusing.pause(Duration.ofMinutes(5));
+			advance(3);
+			this.cluster.simulation().network().middleboxes().closeConnections(refusing.address());
+		}
+		advance(12);
 		assertThat(state(member)).isEqualTo(expected);
 	}
 

@@ -36,6 +36,12 @@ class JoinEvidenceTests {
 	}
 
 	@Test
+	void aMergeThatFailsProvesNothing() {
+		this.evidence.onMerge(STATE, true).accept(false);
+		assertThat(this.evidence.facts()).containsExactly(Fact.MERGES_STATE);
+	}
+
+	@Test
 	void aStateThatWasRequestedIsAwaited() {
 		this.evidence.onMerge(STATE, true).accept(true);
 		this.evidence.onMerge(STATE, true);

@@ -140,6 +140,28 @@ class MapMemoryTests {
 	}
 
 	@Test
+	@Verifies("maps-full")
+	void aFullMapAcceptsAValueThatReplacesOneOfTheSameSize() {
+		assertThatIllegalStateException().isThrownBy(() -> fill(this.a, "k", 2 * CAPACITY));
+		this.a.map.put(key("k", 0), "w");
+		assertThat(this.a.map.get(key("k", 0))).isEqualTo("w");
+	}
+
+	@Test
+	void aMapWhoseCreationFailsReturnsItsMemory() {
+		ReplicatedMap<String> large = this.a.maps.create("large", String.class);
+		IntStream.range(0, CAPACITY - 5).forEach((i) -> large.put(key("k", i), "v"));
+		this.b.maps.blockOnCreate(() -> {
+			this.world.await("the entries", () -> this.b.maps.status("large").entries() == CAPACITY - 5, MINUTE);
+			throw new IllegalStateException("failed");
+		});
+		assertThatIllegalStateException().isThrownBy(() -> this.b.maps.create("large", String.class))
+			.withMessage("failed");
+		fill(this.b, "k", CAPACITY - 5);
+		assertThat(this.b.map.asMap()).hasSize(CAPACITY - 5);
+	}
+
+	@Test
 	void valuesBehindTheHorizonAreKeptAndStillExpire() {
 		this.a.map.put("lasting", "v");
 		this.a.map.put("expiring", "v", MINUTE);

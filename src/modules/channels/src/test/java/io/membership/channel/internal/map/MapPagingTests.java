@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedMap;
 import io.membership.channel.ReplicatedState;
+import io.membership.channel.internal.ChannelStatus;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.internal.spi.ArrivalException;
 import io.membership.internal.spi.InternalMemberlist;
@@ -171,14 +172,52 @@ class MapPagingTests {
 		this.world.advance(MINUTE);
 		List.of("c", "d", "b").forEach((letter) -> leaver.fill(KEYS, letter));
 		CompletableFuture<?> flushed = leaver.map.flush();
-		this.world.await("two pages", () -> other.count("b") > KEYS.size() / 2, MINUTE);
-		// Lets the confirmation of the second page arrive.
+		// With more pages left, the new process would fetch the skipped ones in time.
+		this.world.await("three pages", () -> other.count("b") > KEYS.size() * 3 / 4, MINUTE);
+		// Lets the confirmation of the third page arrive.
 		this.world.advance(Duration.ofMillis(120));
 		other.member.crash();
 		other.member.start();
 		Node restarted = new Node(other.member);
 		this.world.await(flushed);
 		assertThat(restarted.count("b")).isEqualTo(KEYS.size());
+	}
+
+	@Test
+	void aHandoverStartsAgainIfAnotherMemberTakesOverBetweenPages() {
+		Node first = new Node("first", null, MEMORY).fetch();
+		Node second = new Node("second", first, MEMORY).fetch();
+		Node leaver = new Node("leaver", first, MEMORY).fetch();
+		leaver.channels().setLeaveTimeout(MINUTE);
+		this.world.advance(MINUTE);
+		second.member.faults().pause();
+		List.of("c", "d", "b").forEach((letter) -> leaver.fill(KEYS, letter));
+		CompletableFuture<?> flushed = leaver.map.flush();
+		this.world.await("two pages", () -> first.count("b") > KEYS.size() / 2, MINUTE);
+		// Lets the confirmation of the second page arrive.
+		this.world.advance(Duration.ofMillis(120));
+		first.member.crash();
+		second.member.faults().resume();
+		this.world.await(flushed);
+		assertThat(second.count("b")).isEqualTo(KEYS.size());
+	}
+
+	@Test
+	void theLateConfirmationOfAFailedFlushDoesNotCountForTheNext() {
+		Node writer = new Node("writer", null, MEMORY).fetch();
+		Node other = new Node("other", writer, MEMORY).fetch();
+		writer.channels().setLeaveTimeout(Duration.ofMillis(1500));
+		this.world.advance(MINUTE);
+		writer.map.put("small", "v");
+		CompletableFuture<?> failed = writer.map.flush();
+		long before = other.bytesSent();
+		this.world.await("the digest", () -> other.bytesSent() > before, MINUTE);
+		other.member.faults().stickBlocking(Duration.ofSeconds(2));
+		this.world.await("the timeout", failed::isCompletedExceptionally, MINUTE);
+		writer.channels().setLeaveTimeout(MINUTE);
+		List.of("c", "d", "b").forEach((letter) -> writer.fill(KEYS, letter));
+		this.world.await(writer.map.flush());
+		assertThat(other.count("b")).isEqualTo(KEYS.size());
 	}
 
 	@Test
@@ -238,6 +277,10 @@ class MapPagingTests {
 
 		InternalChannels channels() {
 			return InternalChannels.of(Channels.of(this.member.cluster()));
+		}
+
+		long bytesSent() {
+			return channels().statuses().stream().mapToLong(ChannelStatus::bytesSent).sum();
 		}
 
 		Node fetch() {

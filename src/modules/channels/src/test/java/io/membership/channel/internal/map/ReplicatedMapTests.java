@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -26,6 +27,7 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.internal.spi.PayloadConverter;
+import io.membership.testing.ExpectedError;
 import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -399,6 +401,38 @@ class ReplicatedMapTests {
 		this.world.advance(SECOND);
 		assertThat(a.map.asMap()).isEqualTo(Map.of("k", "first"));
 		assertThat(a.events).hasSize(1);
+	}
+
+	@Test
+	@ExpectedError("The loader of map loaded has failed")
+	void aLoaderThatHasFailedRunsAgainOnlyAfterARestart() throws IOException {
+		Node a = new Node("a", null);
+		AtomicInteger calls = new AtomicInteger();
+		ReplicatedMap<String> map = a.maps.create("loaded", String.class, () -> {
+			if (calls.incrementAndGet() == 1) {
+				throw new IllegalStateException("no database");
+			}
+			return Map.of("k", "v");
+		});
+		this.world.advance(MINUTE);
+		assertThat(calls).hasValue(1);
+		a.member.stop();
+		a.member.cluster().start();
+		this.world.advance(MINUTE);
+		assertThat(map.asMap()).isEqualTo(Map.of("k", "v"));
+	}
+
+	@Test
+	void aWriteWhileStoppedDoesNotHoldBackThoseAfterTheRestart() throws IOException {
+		Node a = new Node("a", null);
+		Node b = new Node("b", a);
+		b.member.stop();
+		b.map.put("stopped", "v");
+		b.member.cluster().start();
+		this.world.advance(MINUTE);
+		b.map.put("restarted", "v");
+		this.world.advance(Duration.ofMillis(100));
+		assertThat(a.map.asMap()).containsOnlyKeys("stopped", "restarted");
 	}
 
 	@Test

@@ -1,0 +1,37 @@
+# The verdict of a start, and what the startup waits for. src/testing/scripts/mutants.sh reads this file.
+
+mutant 'any address can refuse the startup' SeedEvidenceTests#anExpiredAddressCannotRefuse \
+  JoinEvidence.java 'if (isSeed(seen.address)) {' 'if (true) {'
+mutant 'an address of the snapshot can refuse the startup' SeedEvidenceTests#anAddressOfTheSnapshotCannotRefuse \
+  JoinEvidence.java 'if (isSeed(seen.address)) {' 'if (isSeed(seen.address) || !seen.name.isEmpty()) {'
+mutant 'a former seed can refuse the startup' ArrivalTests#aForeignSeedThatDropsOutOfTheListDoesNotFailAColdStart \
+  SourceEvidence.java 'this.addresses.clear();' ''
+mutant 'an expired row can refuse the startup' SeedEvidenceTests#anExpiredAddressCannotRefuse \
+  SeedListing.java '!expired.test(lookup.seed())' 'true'
+mutant 'an expired row of a slow table can refuse the startup' SeedEvidenceTests#anExpiredAddressOfASlowSourceCannotRefuse \
+  SeedSource.java 'randomSubsetOf(this.lateSeeds), this::isExpired' 'randomSubsetOf(this.lateSeeds), (seed) -> false'
+mutant 'a seed that has exited still refuses' SeedEvidenceTests#aRefusalEndsWithItsMemberButNotWithABrokenConnection \
+  JoinEvidence.java 'Streams.isConnectionRefused(cause)' 'Streams.isConnectionRefused(cause) && !is(address, Kind::isRefusal)'
+mutant 'a broken connection erases a refusal' SeedEvidenceTests#aRefusalEndsWithItsMemberButNotWithABrokenConnection \
+  JoinEvidence.java 'connected && !is(address, Kind::isRefusal)' 'connected'
+mutant 'a wait that begins after a refusal passes' SeedEvidenceTests#aRefusalFailsOnlyTheWaitsOfApplicationsThatNeedTheCluster \
+  Arrival.java 'refusalPending || this.state == ArrivalState.REFUSED' 'refusalPending'
+mutant 'a pause counts toward the grace' ArrivalTests#aPauseOfTheMemberDoesNotUseUpItsGrace \
+  Arrival.java 'paused > CHECK_INTERVAL.toNanos()' 'false'
+mutant 'a failed merge is an admission' JoinEvidenceTests#aMergeThatFailsProvesNothing \
+  JoinEvidence.java 'Fact.ADMITTED, succeeded)' 'Fact.ADMITTED, true)'
+
+mutant 'the startup waits for no map' MapWaitTests#eachStepOfTheStartupWaitsForTheMaps \
+  StateWait.java 'this.enabled = isEnabled(runtime);' 'this.enabled = false;'
+mutant 'the startup does not wait for the fetch' MapWaitTests#eachStepOfTheStartupWaitsForTheMaps \
+  StateWait.java 'fetchWait.run();' ''
+mutant 'the startup does not wait for a loader' MapWaitTests#eachStepOfTheStartupWaitsForTheMaps \
+  StateWait.java 'loaded = this.maps.load();' 'loaded = CompletableFuture.completedFuture(this.maps.load());'
+mutant 'the web server does not wait for the maps' MapWaitTests#eachStepOfTheStartupWaitsForTheMaps \
+  StateWaitLifecycle.java 'this.wait.run();' ''
+mutant 'a map that is created late is not awaited' MapWaitTests#eachStepOfTheStartupWaitsForTheMaps \
+  DefaultReplicatedMaps.java 'wait != null && !isCreated(open)' 'false'
+mutant 'readiness does not wait for the listeners' MapWaitTests#eachStepOfTheStartupWaitsForTheMaps \
+  StateWait.java 'this.enabled && limit.isPositive()' 'false'
+mutant 'a map can be read before the fetch' MapWaitTests#eachStepOfTheStartupWaitsForTheMaps \
+  MapEventPublisher.java 'deferLoaders(runtime.waitsForJoin())' 'deferLoaders(false)'
