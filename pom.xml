@@ -630,6 +630,7 @@
 			</properties>
 			<modules>
 				<module>src/testing/compatibility</module>
+				<module>src/testing/instances</module>
 				<module>src/testing/kubernetes</module>
 			</modules>
 			<build>

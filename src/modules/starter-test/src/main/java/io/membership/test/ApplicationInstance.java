@@ -2,17 +2,26 @@ package io.membership.test;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 
 import io.membership.cluster.Cluster;
 import io.membership.internal.spi.TransportFactory;
 import io.membership.spring.internal.spi.ClusterRuntime;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.AotDetector;
 import org.springframework.boot.test.context.ReactiveWebMergedContextConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -21,6 +30,8 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
 import org.springframework.test.context.SmartContextLoader;
+import org.springframework.test.context.aot.AotContextLoader;
+import org.springframework.test.context.aot.AotTestContextInitializers;
 import org.springframework.test.context.cache.DefaultCacheAwareContextLoaderDelegate;
 import org.springframework.test.context.web.WebMergedContextConfiguration;
 import org.springframework.util.Assert;
@@ -43,7 +54,7 @@ final class ApplicationInstance {
 	/** Outlasts a restart, as a disk does. */
 	private final Path files;
 
-	private @Nullable ConfigurableApplicationContext context;
+	private volatile @Nullable ConfigurableApplicationContext context;
 
 	ApplicationInstance(String name, MergedContextConfiguration configuration, TransportFactory network,
 			ApplicationContext application) {
@@ -64,19 +75,62 @@ final class ApplicationInstance {
 		MergedContextConfiguration merged = configurationWith(
 				new InstanceCustomizer(this.name, port, seeds, this.files, this.network, this.application));
 		try {
-			this.context = (ConfigurableApplicationContext) ((SmartContextLoader) merged.getContextLoader())
-				.loadContext(merged);
-			Cluster cluster = this.context.getBean(ClusterRuntime.class).cluster();
+			return callOnNewThread(() -> start(merged));
+		}
+		catch (RuntimeException ex) {
+			close();
+			Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
+			String advice = (cause instanceof BindException || cause instanceof OverlappingFileLockException)
+					? ". All instances run in one JVM, so their beans cannot use a fixed port, a locked file or "
+							+ "another exclusive resource"
+					: "";
+			throw new IllegalStateException(
+					"Could not start " + this.name + " of the application under test: " + cause + advice, ex);
+		}
+	}
+
+	void publishEvent(Object event) {
+		callOnNewThread(Executors.callable(() -> context().publishEvent(event)));
+	}
+
+	/** Hides the transaction, request and user of the test's thread from the instance. */
+	private <T> T callOnNewThread(Callable<T> call) {
+		FutureTask<T> task = new FutureTask<>(call);
+		Thread thread = Thread.ofPlatform().name(this.name).inheritInheritableThreadLocals(false).unstarted(task);
+		thread.setContextClassLoader(this.application.getClassLoader());
+		thread.start();
+		try {
+			return task.get();
+		}
+		catch (InterruptedException ex) {
+			task.cancel(true);
+			Thread.currentThread().interrupt();
+			throw new IllegalStateException("Interrupted while waiting for " + this.name, ex);
+		}
+		catch (ExecutionException ex) {
+			throw (ex.getCause() instanceof RuntimeException cause) ? cause : new IllegalStateException(ex.getCause());
+		}
+	}
+
+	private Cluster start(MergedContextConfiguration merged) throws Exception {
+		IdentityHashMap<Object, String> caches = SeparateCaches.find(this.application);
+		return SeparateCaches.withNewProviders(this.application.getClassLoader(), () -> {
+			ConfigurableApplicationContext started = (ConfigurableApplicationContext) load(merged);
+			this.context = started;
+			SeparateCaches.require(caches, started);
+			Cluster cluster = started.getBean(ClusterRuntime.class).cluster();
 			Assert.state(cluster.name().equals(this.name), () -> "A bean has named the member '" + cluster.name()
 					+ "'. Take the name from membership.node-name");
 			return cluster;
+		});
+	}
+
+	private static ApplicationContext load(MergedContextConfiguration merged) throws Exception {
+		if (AotDetector.useGeneratedArtifacts() && merged.getContextLoader() instanceof AotContextLoader loader) {
+			return loader.loadContextForAotRuntime(merged, Objects
+				.requireNonNull(new AotTestContextInitializers().getContextInitializer(merged.getTestClass())));
 		}
-		catch (Exception ex) {
-			close();
-			throw new IllegalStateException("Could not start " + this.name + " of the application under test. "
-					+ "All instances run in one JVM, so their beans cannot use a fixed port, a locked file or another "
-					+ "exclusive resource. Cause: " + NestedExceptionUtils.getMostSpecificCause(ex), ex);
-		}
+		return ((SmartContextLoader) merged.getContextLoader()).loadContext(merged);
 	}
 
 	private MergedContextConfiguration configurationWith(InstanceCustomizer instance) {

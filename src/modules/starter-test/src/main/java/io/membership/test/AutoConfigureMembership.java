@@ -38,9 +38,9 @@ public @interface AutoConfigureMembership {
 
 	/**
 	 * Returns the number of additional instances of the application. Each has a separate
-	 * context with the test's configuration and properties, separate mocks, free ports,
-	 * and the application's {@code DataSource} beans. Context hierarchies are not
-	 * supported.
+	 * context with the test's configuration and properties, separate mocks and caches,
+	 * and free ports. It uses the application's databases and containers, and never
+	 * starts, stops or initializes them. Context hierarchies are not supported.
 	 * @return the number, called {@code instance-1}, {@code instance-2} and so on
 	 * @see TestMember#getBean
 	 */

@@ -8,12 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import javax.sql.DataSource;
-
 import io.membership.internal.spi.TransportFactory;
 import io.membership.spring.internal.spi.PropertyValues;
-import org.mockito.MockingDetails;
-import org.mockito.Mockito;
 
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
@@ -26,7 +22,7 @@ import org.springframework.test.context.MergedContextConfiguration;
 /**
  * Applies all that distinguishes an instance from the application under test: its name,
  * seeds, ports and files. It also connects the instance to the test's network and to the
- * application's databases.
+ * application's {@link SharedResources}.
  *
  * @param port the member's port, or 0 for a free one
  * @param files the directory for the files of this instance
@@ -45,9 +41,11 @@ record InstanceCustomizer(String name, int port, List<String> seeds, Path files,
 		properties.put("membership.wait-for-join", "");
 		properties.put("spring.jmx.unique-names", true);
 		properties.put("spring.application.admin.enabled", false);
+		properties.put("spring.docker.compose.lifecycle-management", "none");
+		properties.put("spring.cassandra.schema-action", "none");
 		useFreePorts(context.getEnvironment(), properties);
 		useSeparateFiles(context.getEnvironment(), properties);
-		shareDataSources(context, properties);
+		SharedResources.share(this.application, context);
 		context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(this.name, properties));
 		// Spring does not close a registered singleton, so the others can keep using it.
 		context.getBeanFactory().registerSingleton("membershipTestTransports", this.network);
@@ -86,22 +84,6 @@ record InstanceCustomizer(String name, int port, List<String> seeds, Path files,
 				throw new UncheckedIOException(ex);
 			}
 		}
-	}
-
-	/**
-	 * Without this, each instance would get a separate embedded database, or would drop
-	 * and recreate the tables of a shared one.
-	 */
-	private void shareDataSources(ConfigurableApplicationContext context, Map<String, Object> properties) {
-		this.application.getBeansOfType(DataSource.class, false, false).forEach((bean, dataSource) -> {
-			MockingDetails mocking = Mockito.mockingDetails(dataSource);
-			if (!mocking.isMock() || mocking.isSpy()) {
-				// Registering the bean's definition would discard an earlier singleton.
-				context.addBeanFactoryPostProcessor((beans) -> beans.registerSingleton(bean, dataSource));
-				properties.put("spring.sql.init.mode", "never");
-				properties.put("spring.jpa.hibernate.ddl-auto", "none");
-			}
-		});
 	}
 
 }

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,7 +50,8 @@ import org.springframework.util.ClassUtils;
  * cluster.awaitAgreement();
  * }</pre>
  * <p>
- * Used by the thread of the test.
+ * Used by the thread of the test. Test methods that share a cluster run one at a time,
+ * even with parallel execution.
  *
  * @since 0.1.0
  */
@@ -75,6 +78,8 @@ public final class TestCluster implements SmartLifecycle {
 	private final List<ApplicationInstance> instances = new ArrayList<>();
 
 	private final Map<String, TestMember> members = new LinkedHashMap<>();
+
+	private final Lock turn = new ReentrantLock(true);
 
 	private boolean running;
 
@@ -108,7 +113,7 @@ public final class TestCluster implements SmartLifecycle {
 	 * Starts the instances at the test's first use of the cluster. The application is
 	 * ready by then, so its runners and database migrations have run first.
 	 */
-	private void startInstancesOnce() {
+	private synchronized void startInstancesOnce() {
 		for (int number = this.instances.size() + 1; number <= this.instanceCount; number++) {
 			String name = "instance-" + number;
 			ApplicationInstance instance = new ApplicationInstance(name, this.configuration, this.transportFactory,
@@ -125,6 +130,11 @@ public final class TestCluster implements SmartLifecycle {
 				instance);
 		this.members.put(name, member);
 		return member;
+	}
+
+	/** Returns the lock that a test method holds while it runs. */
+	Lock turn() {
+		return this.turn;
 	}
 
 	/** Returns the contexts of the running instances. */

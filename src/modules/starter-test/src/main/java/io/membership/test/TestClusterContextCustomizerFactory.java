@@ -1,10 +1,13 @@
 package io.membership.test;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 import io.membership.simulation.internal.PartitionableTransportFactory;
+import io.membership.spring.internal.spi.ClusterRuntime;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -41,16 +44,23 @@ final class TestClusterContextCustomizerFactory implements ContextCustomizerFact
 
 		@Override
 		public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration merged) {
-			BeanDefinitionRegistry registry = (BeanDefinitionRegistry) context.getBeanFactory();
-			registry.registerBeanDefinition("membershipTestTransports",
-					new RootBeanDefinition(PartitionableTransportFactory.class));
-			registry.registerBeanDefinition("membershipTestEvents", new RootBeanDefinition(ClusterEvents.class));
-			RootBeanDefinition cluster = new RootBeanDefinition(TestCluster.class);
-			cluster.getConstructorArgumentValues().addIndexedArgumentValue(0, this.memberCount);
-			cluster.getConstructorArgumentValues().addIndexedArgumentValue(1, this.instanceCount);
-			cluster.getConstructorArgumentValues().addIndexedArgumentValue(2, merged);
-			cluster.setAutowireMode(RootBeanDefinition.AUTOWIRE_CONSTRUCTOR);
-			registry.registerBeanDefinition("membershipTestCluster", cluster);
+			register(context, "membershipTestTransports", PartitionableTransportFactory.class,
+					PartitionableTransportFactory::new);
+			register(context, "membershipTestEvents", ClusterEvents.class, ClusterEvents::new);
+			register(context, "membershipTestCluster", TestCluster.class,
+					() -> new TestCluster(this.memberCount, this.instanceCount, merged,
+							context.getBeanProvider(ClusterRuntime.class),
+							context.getBean(PartitionableTransportFactory.class), context.getBean(ClusterEvents.class),
+							context));
+		}
+
+		private static <T> void register(ConfigurableApplicationContext context, String name, Class<T> type,
+				Supplier<T> supplier) {
+			RootBeanDefinition definition = new RootBeanDefinition(type, supplier);
+			// This customizer also runs in AOT mode, and the generated code must not give
+			// an instance a cluster of its own.
+			definition.setAttribute(BeanRegistrationAotProcessor.IGNORE_REGISTRATION_ATTRIBUTE, true);
+			((BeanDefinitionRegistry) context.getBeanFactory()).registerBeanDefinition(name, definition);
 		}
 
 	}

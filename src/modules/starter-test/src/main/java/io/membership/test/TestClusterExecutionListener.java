@@ -1,41 +1,65 @@
 package io.membership.test;
 
-import java.util.List;
+import java.util.concurrent.locks.Lock;
 
 import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.Ordered;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestExecutionListener;
 import org.springframework.test.context.bean.override.mockito.MockitoResetTestExecutionListener;
+import org.springframework.test.context.transaction.TransactionalTestExecutionListener;
 
 /**
  * Resets the cluster and clears the recorded events before each test method. Resets the
- * mocks of the instances when Spring resets those of the application.
+ * mocks of the instances when Spring resets those of the application. Concurrent tests
+ * that share a cluster take turns, because each can stop its members.
  */
-final class TestClusterExecutionListener implements TestExecutionListener {
+final class TestClusterExecutionListener implements TestExecutionListener, Ordered {
+
+	private static final String HELD_LOCK = TestClusterExecutionListener.class.getName() + ".lock";
 
 	private final MockitoResetTestExecutionListener mocks = new MockitoResetTestExecutionListener();
 
+	/** Instances start before the test's transaction, whose locks could block them. */
+	@Override
+	public int getOrder() {
+		return TransactionalTestExecutionListener.ORDER - 100;
+	}
+
 	@Override
 	public void beforeTestMethod(TestContext test) {
-		if (test.hasApplicationContext()) {
-			test.getApplicationContext().getBeanProvider(TestCluster.class).ifAvailable(TestCluster::reset);
+		TestCluster cluster = clusterOf(test);
+		if (cluster != null) {
+			cluster.turn().lock();
+			test.setAttribute(HELD_LOCK, cluster.turn());
+			cluster.reset();
+			cluster.instanceContexts().forEach((context) -> this.mocks.beforeTestMethod(withContext(test, context)));
 		}
-		instancesOf(test).forEach(this.mocks::beforeTestMethod);
 	}
 
 	@Override
 	public void afterTestMethod(TestContext test) {
-		instancesOf(test).forEach(this.mocks::afterTestMethod);
+		if (test.removeAttribute(HELD_LOCK) instanceof Lock turn) {
+			try {
+				TestCluster cluster = clusterOf(test);
+				if (cluster != null) {
+					cluster.instanceContexts()
+						.forEach((context) -> this.mocks.afterTestMethod(withContext(test, context)));
+				}
+			}
+			finally {
+				turn.unlock();
+			}
+		}
 	}
 
-	private static List<TestContext> instancesOf(TestContext test) {
-		TestCluster cluster = test.hasApplicationContext()
+	private static @Nullable TestCluster clusterOf(TestContext test) {
+		return test.hasApplicationContext()
 				? test.getApplicationContext().getBeanProvider(TestCluster.class).getIfAvailable() : null;
-		return (cluster != null)
-				? cluster.instanceContexts().stream().map((context) -> withContext(test, context)).toList() : List.of();
 	}
 
 	private static TestContext withContext(TestContext test, ApplicationContext context) {

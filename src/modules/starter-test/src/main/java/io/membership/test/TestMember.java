@@ -188,7 +188,7 @@ public final class TestMember {
 					"Remote events require membership-bus, and membership.remote-events.enabled must not be false");
 		}
 		if (this.instance != null) {
-			this.instance.context().publishEvent(event);
+			this.instance.publishEvent(event);
 			return;
 		}
 		if (this.remoteEventSender == null) {

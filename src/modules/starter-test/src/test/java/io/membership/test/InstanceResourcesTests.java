@@ -1,24 +1,33 @@
 package io.membership.test;
 
-import java.io.IOException;
+import java.lang.reflect.Method;
+import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.ReentrantLock;
 
 import javax.sql.DataSource;
 
 import io.membership.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.membership.testing.Ports;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.aop.target.EmptyTargetSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -30,7 +39,6 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
-import org.springframework.util.Assert;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,7 +54,7 @@ class InstanceResourcesTests {
 
 	@Test
 	@Tag("ci")
-	void anInstanceHasSeparatePortsAndFilesSharesTheDatabaseAndClosesWithTheTestContext() throws IOException {
+	void anInstanceHasSeparatePortsAndFilesSharesTheDatabaseAndClosesWithTheTestContext() throws Exception {
 		Files.writeString(folder.resolve("keyring"),
 				"[\"" + Base64.getEncoder().encodeToString("0123456789abcdef".getBytes()) + "\"]");
 		TestContext test = new TestContextManager(FixedResources.class).getTestContext();
@@ -66,13 +74,14 @@ class InstanceResourcesTests {
 			assertThat(snapshot).isNotEqualTo(folder.resolve("snapshot"));
 			eventually(() -> assertThat(snapshot).exists());
 			assertThat(snapshot.resolveSibling("keyring")).exists();
-			assertThat(instance.getBean(DataSource.class)).isSameAs(application.getBean(DataSource.class));
-			assertThat(instance.getBean(Environment.class).getProperty("spring.sql.init.mode")).isEqualTo("never");
+			assertThat(instance.getBean(DataSource.class).unwrap(DataSource.class))
+				.isSameAs(application.getBean(DataSource.class));
 			instance.crash();
 			assertThat(application.getBean(ClusterEvents.class)).containsFailed("instance-1")
 				.doesNotContain("service shop deregistered");
 			instance.restart();
 			cluster.awaitAgreement();
+			assertThat(Database.server.calls).containsExactly("start");
 		}
 		finally {
 			test.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
@@ -85,7 +94,44 @@ class InstanceResourcesTests {
 	@Tag("ci")
 	void aBeanThatCannotExistTwiceFailsWithItsCause() {
 		assertThatFirstUseFails(ExclusiveResource.class, "Could not start instance-1", "exclusive resource",
-				"the lock is held");
+				"the port is taken");
+	}
+
+	@Test
+	@Tag("ci")
+	void aCacheFromAStaticFieldIsRefused() {
+		assertThatFirstUseFails(SharedCache.class, "share the cache 'prices' of the bean 'cacheManager'",
+				"static field");
+	}
+
+	@Test
+	@Tag("ci")
+	void concurrentClassesThatShareAContextTakeTurns() throws Exception {
+		TestContextManager first = new TestContextManager(Concurrent.class);
+		TestContextManager second = new TestContextManager(Concurrent.class);
+		Method method = Object.class.getMethod("toString");
+		Object test = new Concurrent();
+		TestCluster cluster = first.getTestContext().getApplicationContext().getBean(TestCluster.class);
+		first.beforeTestMethod(test, method);
+		cluster.member("instance-1").crash();
+		FutureTask<Boolean> other = new FutureTask<>(() -> {
+			second.beforeTestMethod(test, method);
+			boolean running = cluster.member("instance-1").isRunning();
+			second.afterTestMethod(test, method, null);
+			return running;
+		});
+		Thread thread = Thread.ofPlatform().start(other);
+		try {
+			eventually(() -> assertThat(other.isDone() || ((ReentrantLock) cluster.turn()).hasQueuedThread(thread))
+				.isTrue());
+			assertThat(cluster.member("instance-1").isRunning()).isFalse();
+		}
+		finally {
+			first.afterTestMethod(test, method, null);
+			thread.join();
+			first.getTestContext().markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
+		}
+		assertThat(other.get()).isTrue();
 	}
 
 	@Test
@@ -148,9 +194,30 @@ class InstanceResourcesTests {
 
 	static class Database {
 
+		static final Server server = new Server(new CopyOnWriteArrayList<>());
+
 		@Bean
 		DataSource dataSource() {
-			return ProxyFactory.getProxy(DataSource.class, EmptyTargetSource.INSTANCE);
+			return ProxyFactory.getProxy(DataSource.class,
+					(MethodInterceptor) (call) -> ((ProxyMethodInvocation) call).getProxy());
+		}
+
+		@Bean(initMethod = "start")
+		Server server() {
+			return server;
+		}
+
+	}
+
+	record Server(List<String> calls) implements AutoCloseable {
+
+		void start() {
+			this.calls.add("start");
+		}
+
+		@Override
+		public void close() {
+			this.calls.add("close");
 		}
 
 	}
@@ -165,8 +232,10 @@ class InstanceResourcesTests {
 
 		private static final Semaphore permit = new Semaphore(1);
 
-		Lock() {
-			Assert.state(permit.tryAcquire(), "the lock is held");
+		Lock() throws BindException {
+			if (!permit.tryAcquire()) {
+				throw new BindException("the port is taken");
+			}
 		}
 
 		@Override
@@ -199,6 +268,30 @@ class InstanceResourcesTests {
 		MemberlistConfigCustomizer name() {
 			return (config) -> config.withName("orders-" + config.name());
 		}
+
+	}
+
+	@MembershipTest(instances = 1)
+	@Import(StaticCache.class)
+	static class SharedCache {
+
+	}
+
+	static class StaticCache {
+
+		private static final Cache prices = new ConcurrentMapCache("prices");
+
+		@Bean
+		CacheManager cacheManager() {
+			SimpleCacheManager manager = new SimpleCacheManager();
+			manager.setCaches(List.of(prices));
+			return manager;
+		}
+
+	}
+
+	@MembershipTest(instances = 1)
+	static class Concurrent {
 
 	}
 

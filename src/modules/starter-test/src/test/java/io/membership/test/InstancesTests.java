@@ -11,6 +11,7 @@ import io.membership.channel.ReplicatedMap;
 import io.membership.channel.ReplicatedMaps;
 import io.membership.cluster.Cluster;
 import io.membership.jobs.OnOwner;
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -18,9 +19,12 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -178,6 +182,17 @@ class InstancesTests {
 	}
 
 	@Test
+	void onlyTheApplicationMigratesTheDatabase() {
+		assertThat(Jobs.migrations).hasValue(1);
+	}
+
+	@Test
+	void anInstanceLeavesDockerComposeAlone() {
+		assertThat(instance(1).getBean(Environment.class).getProperty("spring.docker.compose.lifecycle-management"))
+			.isEqualTo("none");
+	}
+
+	@Test
 	void aPlainMemberHasNoBeans() {
 		assertThatIllegalStateException().isThrownBy(() -> this.cluster.member("member-1").getBean(Reports.class))
 			.withMessageContaining("member-1 is a plain member");
@@ -254,6 +269,20 @@ class InstancesTests {
 	@EnableScheduling
 	@TestConfiguration(proxyBeanMethods = false)
 	static class Jobs {
+
+		private static final AtomicInteger migrations = new AtomicInteger();
+
+		@Bean(initMethod = "migrate")
+		Flyway flyway() {
+			return new Flyway(migrations);
+		}
+
+		/** Cannot be inspected at startup, which is no reason for a refusal. */
+		@Bean
+		@Scope(scopeName = "request", proxyMode = ScopedProxyMode.TARGET_CLASS)
+		ConcurrentMapCacheManager perRequest() {
+			return new ConcurrentMapCacheManager();
+		}
 
 		@Bean
 		Flags flags(ReplicatedMaps maps) {

@@ -1,0 +1,7 @@
+package io.membership.instances;
+
+import org.springframework.data.jpa.repository.JpaRepository;
+
+interface Items extends JpaRepository<Item, String> {
+
+}

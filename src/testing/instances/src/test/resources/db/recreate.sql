@@ -1,0 +1,2 @@
+drop table if exists item;
+create table item (name varchar(20) primary key);
