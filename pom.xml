@@ -95,10 +95,10 @@
 		<test.heap>1g</test.heap>
 		<!-- JVMs that share the test classes of a module. Each pays for its warm-up, so most modules use one. -->
 		<forkCount>1</forkCount>
-		<!-- The build takes as long as its longest chain of modules. These modules add a JVM, which computes while another
-			waits for a socket or a timer. The first value is for those that are built alone. -->
-		<test.forks.alone>3</test.forks.alone>
-		<test.forks.chain>2</test.forks.chain>
+		<!-- For the modules that all others wait for: the third JVM computes while another waits for a socket or a timer. -->
+		<test.forks.first>3</test.forks.first>
+		<!-- For the last large module, which would leave the second core idle. -->
+		<test.forks.last>2</test.forks.last>
 		<!-- Most tests end before the optimizing compiler pays off. Long campaigns are faster with -Dtest.jit=4. -->
 		<test.jit>1</test.jit>
 		<!-- Further options of the JVMs that run tests. -->
@@ -623,8 +623,8 @@
 				<excludedGroups/>
 				<test.quiet>false</test.quiet>
 				<!-- Some tests measure real time, so each JVM needs a core. -->
-				<test.forks.alone>2</test.forks.alone>
-				<test.forks.chain>1</test.forks.chain>
+				<test.forks.first>2</test.forks.first>
+				<test.forks.last>1</test.forks.last>
 				<interop.required>true</interop.required>
 				<fuzz.only>FuzzTests</fuzz.only>
 			</properties>

@@ -16,7 +16,7 @@
 	<properties>
 		<module.name>io.membership.core</module.name>
 		<japicmp.skip>false</japicmp.skip>
-		<forkCount>${test.forks.alone}</forkCount>
+		<forkCount>${test.forks.first}</forkCount>
 	</properties>
 
 	<dependencies>

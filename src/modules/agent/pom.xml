@@ -16,7 +16,6 @@
 
 	<properties>
 		<module.name>io.membership.agent</module.name>
-		<forkCount>${test.forks.chain}</forkCount>
 	</properties>
 
 	<dependencies>

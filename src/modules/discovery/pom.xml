@@ -16,7 +16,6 @@
 
 	<properties>
 		<module.name>io.membership.discovery</module.name>
-		<forkCount>${test.forks.chain}</forkCount>
 	</properties>
 
 	<dependencies>

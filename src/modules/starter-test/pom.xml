@@ -17,7 +17,7 @@
 	<properties>
 		<module.name>io.membership.test</module.name>
 		<japicmp.skip>false</japicmp.skip>
-		<forkCount>${test.forks.chain}</forkCount>
+		<forkCount>${test.forks.last}</forkCount>
 	</properties>
 
 	<dependencies>
