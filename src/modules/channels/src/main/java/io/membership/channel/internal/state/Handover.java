@@ -167,7 +167,9 @@ final class Handover {
 		failRound("it was closed");
 	}
 
+	/** An open request may reach the member's next process, which lacks earlier pages. */
 	void onMemberGone(String member) {
+		this.cursorsByExchange.keySet().removeIf((exchange) -> this.search.owns(exchange, member));
 		this.search.onMemberGone(member);
 	}
 

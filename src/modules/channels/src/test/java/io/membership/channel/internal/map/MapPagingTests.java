@@ -41,7 +41,7 @@ class MapPagingTests {
 	/** The keys of three and a half pages. */
 	private static final List<String> KEYS = keys(7 * ReplicatedState.PAGE_BYTES / 2 / VALUE_BYTES);
 
-	private final SimulatedCluster world = SimulatedCluster.of(0).seed(3).start();
+	private SimulatedCluster world = SimulatedCluster.of(0).seed(3).start();
 
 	private final Map<String, String> database = new HashMap<>();
 
@@ -164,8 +164,15 @@ class MapPagingTests {
 		assertThat(this.world.now().minus(before)).isGreaterThan(Duration.ofMillis(1500));
 	}
 
-	@Test
-	void aHandoverStartsAgainIfItsReceiverRestartsBetweenPages() {
+	/**
+	 * With the first seed, the request for the last page is lost and repeated. With the
+	 * second, it is delayed and reaches the new process.
+	 */
+	@ParameterizedTest
+	@ValueSource(longs = { 3, 0x3C6EF372FE94F82DL })
+	void aHandoverStartsAgainIfItsReceiverRestartsBetweenPages(long seed) {
+		this.world = SimulatedCluster.of(0).seed(seed).start();
+		delayMessages();
 		Node other = new Node("other", null, MEMORY).fetch();
 		Node leaver = new Node("leaver", other, MEMORY).fetch();
 		leaver.channels().setLeaveTimeout(MINUTE);
