@@ -37,6 +37,23 @@ jobs:
           name: reports-full
           path: '**/target/surefire-reports/*.txt'
 
+  # No test may pass only because of its seed. The job above runs the seeds as they are written.
+  shifted-seeds:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [0, 1, 2]
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '25'
+          cache: maven
+      - run: ./mvnw -B verify --fail-at-end -Dio.membership.testing.shift=${{ github.run_number }}${{ matrix.shard }}
+
   # A seed takes about a second and a job may run for six hours, so five jobs share the 50,000 seeds.
   campaign:
     runs-on: ubuntu-latest

@@ -13,12 +13,21 @@ import java.util.SplittableRandom;
  */
 final class Seeds {
 
+	/**
+	 * The system property with which this project's nightly build gives every seed other
+	 * random numbers. It is not part of the API.
+	 */
+	private static final String SHIFT_PROPERTY = "io.membership.testing.shift";
+
+	/** Keeps the shifts of one seed apart from the next seeds, which tests also use. */
+	private static final long SHIFT_STRIDE = 0x9E3779B97F4A7C15L;
+
 	private final long seed;
 
 	private final Map<InetSocketAddress, Integer> startCountByAddress = new HashMap<>();
 
 	Seeds(long seed) {
-		this.seed = seed;
+		this.seed = seed + Long.parseLong(System.getProperty(SHIFT_PROPERTY, "0")) * SHIFT_STRIDE;
 	}
 
 	/**

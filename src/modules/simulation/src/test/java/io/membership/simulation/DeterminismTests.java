@@ -3,11 +3,14 @@ package io.membership.simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.testing.OutputOfFailedTests;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class DeterminismTests {
 
@@ -21,6 +24,28 @@ class DeterminismTests {
 	@Test
 	void anotherSeedGivesAnotherTrace() {
 		assertThat(chatter(7, 12)).isNotEqualTo(chatter(8, 12));
+	}
+
+	@Test
+	void aShiftChangesTheRandomNumbersButNotTheSeedThatIsReported() {
+		assertThat(shifted("0", 7).random("x").nextLong()).isEqualTo(shifted(null, 7).random("x").nextLong());
+		assertThat(shifted("1", 7).random("x").nextLong()).isEqualTo(shifted("1", 7).random("x").nextLong())
+			.isNotEqualTo(shifted(null, 7).random("x").nextLong())
+			.isNotEqualTo(shifted(null, 8).random("x").nextLong());
+		assertThat(shifted("1", 7).seed()).isEqualTo(7);
+		assertThatExceptionOfType(NumberFormatException.class).isThrownBy(() -> shifted("today", 7));
+	}
+
+	private static Simulation shifted(String shift, long seed) {
+		Map<Object, Object> properties = System.getProperties();
+		Object before = properties.get(OutputOfFailedTests.SHIFT_PROPERTY);
+		try {
+			properties.compute(OutputOfFailedTests.SHIFT_PROPERTY, (_, _) -> shift);
+			return Simulation.create(seed);
+		}
+		finally {
+			properties.compute(OutputOfFailedTests.SHIFT_PROPERTY, (_, _) -> before);
+		}
 	}
 
 	@Test

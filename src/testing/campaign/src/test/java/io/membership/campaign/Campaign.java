@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
+import io.membership.testing.OutputOfFailedTests;
+
 /**
  * Plays many seeds: those that failed before, and new ones. Stores a seed that fails, so
  * that every later campaign plays it.
@@ -81,8 +83,14 @@ final class Campaign {
 		this.failed.add(variant);
 	}
 
-	/** Adds the new seeds that have failed to the file. */
+	/**
+	 * Adds the new seeds that have failed to the file, unless they were shifted and would
+	 * not fail again without that.
+	 */
 	void remember() {
+		if (System.getProperty(OutputOfFailedTests.SHIFT_PROPERTY) != null) {
+			return;
+		}
 		List<Long> known = known();
 		List<String> lines = this.failed.stream()
 			.map(Variant::seed)

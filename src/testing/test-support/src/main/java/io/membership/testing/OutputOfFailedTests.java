@@ -16,9 +16,13 @@ import org.junit.platform.launcher.TestPlan;
 /**
  * Captures the standard streams of tests, and prints the captured text only for a failed
  * test: the output of its class outside of tests, the output of the test, the end of the
- * log of each {@link TestProcess}, and the stack trace. Registered as a test listener.
+ * log of each {@link TestProcess}, the shift of the seeds, and the stack trace.
+ * Registered as a test listener.
  */
 public final class OutputOfFailedTests implements TestExecutionListener {
+
+	/** Gives every simulation other random numbers than its seed alone. */
+	public static final String SHIFT_PROPERTY = "io.membership.testing.shift";
 
 	private final BoundedBuffer classOutput = new BoundedBuffer();
 
@@ -82,6 +86,10 @@ public final class OutputOfFailedTests implements TestExecutionListener {
 		StringBuilder text = new StringBuilder().append(this.classOutput).append(this.testOutput);
 		for (TestProcess process : TestProcess.recentProcesses()) {
 			text.append("---- ").append(process).append(": ").append(process.describeLog()).append('\n');
+		}
+		String shift = System.getProperty(SHIFT_PROPERTY);
+		if (shift != null) {
+			text.append("The seeds were shifted. To replay, add -D" + SHIFT_PROPERTY + "=").append(shift).append('\n');
 		}
 		StringWriter trace = new StringWriter();
 		result.getThrowable().ifPresent((failure) -> failure.printStackTrace(new PrintWriter(trace)));
