@@ -6,6 +6,8 @@ import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.membership.MemberChange.FAILED;
 import static io.membership.MemberChange.JOINED;
@@ -74,16 +76,23 @@ class MemberEventsTests extends ClusterScenario {
 		assertThat(node(2).changesOf("n1")).containsExactly(JOINED, FAILED, JOINED);
 	}
 
-	@Test
+	/** One round of gossip reaches only some of ten members. */
+	@ParameterizedTest(name = "the restarted member joins: {0}")
+	@ValueSource(booleans = { true, false })
 	@Verifies("member-events-restart")
-	void aRestartAfterAnAnnouncedLeaveIsALeaveAndAJoin() {
-		form(3, (config) -> config, MemberEventsTests::withoutExitWatch);
-		finish(node(1).cluster().announceLeave());
+	void aRestartAfterAnAnnouncedLeaveIsALeaveAndAJoin(boolean joins) {
+		form(10, (config) -> config, MemberEventsTests::withoutExitWatch);
+		SimulatedMember restarted = this.nodes.remove(1);
+		finish(restarted.cluster().announceLeave());
 		run(1);
-		restartQuickly(node(1));
-		assertThat(node(0).changesOf("n1")).containsExactly(JOINED, UPDATED, LEFT, JOINED);
-		assertThat(node(2).changesOf("n1")).containsExactly(JOINED, UPDATED, LEFT, JOINED);
-		assertThat(reported(node(0), "n1")).isEqualTo(MemberStatus.ALIVE);
+		restarted.crash();
+		restarted.start();
+		finish(joins ? restarted.join(node(0)) : node(0).join(restarted));
+		run(30);
+		assertThat(this.nodes).allSatisfy((node) -> {
+			assertThat(node.changesOf("n1")).containsExactly(JOINED, UPDATED, LEFT, JOINED);
+			assertThat(reported(node, "n1")).isEqualTo(MemberStatus.ALIVE);
+		});
 	}
 
 	private void restartQuickly(SimulatedMember member) {

@@ -38,8 +38,8 @@ public final class Intents {
 	}
 
 	/**
-	 * Broadcasts this member's join intent after a join. It needs no direct copies,
-	 * because the others consider this member alive even without the intent.
+	 * Gossips this member's join intent after a join, or to supersede an outdated state.
+	 * It needs no direct copies, because the alive message makes this member present.
 	 */
 	public void broadcastJoin() {
 		this.broadcasts.intents().relay(applyAndEncodeJoin(), null);

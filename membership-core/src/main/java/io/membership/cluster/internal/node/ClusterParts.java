@@ -134,7 +134,7 @@ final class ClusterParts {
 		this.members = new Members(context, persistent.view(), new Retention(config), changes,
 				new LeaveTimeout(context, memberlist, persistent.view()), early);
 		IntentRules rules = new IntentRules(context, this.clocks.member(), lifecycle, this.members, early,
-				this::refuteLeave);
+				this::refuteLeave, this::broadcastJoin);
 		this.broadcasts = new Broadcasts(context, gossip, () -> this.members.size(), memberlist::maxBroadcastBytes);
 		this.intents = new Intents(context, this.clocks, this.members, rules, this.broadcasts, this.snapshot);
 		this.userEvents = new UserEvents(context, this.clocks, this.broadcasts, eventDispatcher,
@@ -210,6 +210,10 @@ final class ClusterParts {
 
 	private void refuteLeave() {
 		this.intents.refuteLeave();
+	}
+
+	private void broadcastJoin() {
+		this.intents.broadcastJoin();
 	}
 
 	private void rejoinCluster(List<String> addresses) {
