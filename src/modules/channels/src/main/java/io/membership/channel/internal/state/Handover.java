@@ -253,6 +253,8 @@ final class Handover {
 			this.search.giveUpOn(peer);
 		}
 		else if (page.last) {
+			// The queued callers have spent their time waiting for this round.
+			recordProgress();
 			endRound(true);
 		}
 		else {
@@ -262,12 +264,16 @@ final class Handover {
 			this.askedAtNanosByMember.clear();
 			if (page.nextCursor > this.furthestCursor) {
 				this.furthestCursor = page.nextCursor;
-				this.confirmedPages++;
-				this.pageConfirmedAtNanos = this.context.runtime().nanoTime();
+				recordProgress();
 			}
 			this.search.advanceCursor(peer, page.nextCursor);
 			this.search.requestNextPage();
 		}
+	}
+
+	private void recordProgress() {
+		this.confirmedPages++;
+		this.pageConfirmedAtNanos = this.context.runtime().nanoTime();
 	}
 
 	private void onAllDeclined() {

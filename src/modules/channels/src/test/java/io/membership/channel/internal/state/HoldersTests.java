@@ -106,6 +106,22 @@ class HoldersTests {
 		assertThat(other.map.get("key")).isEqualTo("value");
 	}
 
+	/** The second flush needs another exchange, which begins when the first one ends. */
+	@Test
+	void aFlushDoesNotTimeOutWhileItWaitsForAnEarlierOneThatSucceeds() {
+		Node other = holder("other");
+		other.member.faults().stickBlocking(Duration.ofSeconds(3));
+		this.writer.map.put("first", "value");
+		CompletableFuture<?> first = this.writer.map.flush();
+		this.world.advance(Duration.ofMillis(100));
+		this.writer.map.put("second", "value");
+		CompletableFuture<?> second = this.writer.map.flush();
+		this.world.await(first);
+		other.member.faults().stickBlocking(Duration.ofMillis(2500));
+		this.world.await(second);
+		assertThat(other.map.get("second")).isEqualTo("value");
+	}
+
 	@Test
 	void steadyFlushesSucceedBetweenContinents() {
 		IntStream.range(0, 5000).forEach((i) -> this.writer.map.put("key-" + i, "value"));
