@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 
 import io.membership.cluster.internal.ClusterMetrics.Counter;
 import io.membership.gossip.MemberlistConfig;
+import io.membership.gossip.Memberlists;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.InternalMemberlist;
@@ -171,8 +172,7 @@ class EventBurstTests extends ClusterScenario {
 	@Test
 	@Verifies("faults-user-event")
 	void anEventFromTheOtherSideReachesAllMembersSoonAfterTheExchangeThatCarriesIt() {
-		form(12, (config) -> config
-			.withMemberlist((gossip) -> gossip.withPushPull((exchange) -> exchange.withInterval(Duration.ZERO))));
+		form(12, (config) -> config, Memberlists::quiet);
 		InetSocketAddress publisher = node(0).address();
 		this.simulation.network().partition(List.of(publisher));
 		finish(node(0).cluster().publish("hello", bytes(""), false));

@@ -210,6 +210,8 @@ class KeyRotationTests {
 		begun(five.get(0), Phase.VERIFY_INSTALLED);
 		// holds the phase up until the new one is there
 		five.get(4).faults().pause(Duration.ofMillis(3500));
+		// until then, gossip could still bring it the request to install the new key
+		this.world.advance(Duration.ofSeconds(2));
 		SimulatedMember late = start("late");
 		late.join(five.get(1));
 		KeyRotation stopped = this.world.await(started);

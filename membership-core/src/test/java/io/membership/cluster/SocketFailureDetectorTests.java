@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.gossip.Memberlists;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,8 @@ class SocketFailureDetectorTests extends ClusterScenario {
 
 	@Test
 	void aWatcherThatHasMissedALeaveDoesNotReportAFailure() {
-		form(5);
+		// A push/pull could bring it the leave in time.
+		form(5, (config) -> config, Memberlists::unassisted);
 		run(10);
 		this.simulation.network().inbound(node(0).address(), LinkConditions.GOOD.withPacketsBlocked());
 		node(1).stop();

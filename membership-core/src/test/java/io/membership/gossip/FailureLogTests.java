@@ -63,8 +63,11 @@ class FailureLogTests {
 	void aRecoveryIsLoggedOnceForEachLoggedSuspicion(boolean serf) {
 		SimulatedCluster cluster = (serf ? SimulatedCluster.of(8) : SimulatedCluster.of(8).memberlist()).start();
 		cluster.advance(Duration.ofSeconds(5));
-		cluster.member(2).pause(Duration.ofSeconds(3));
-		cluster.advance(Duration.ofSeconds(10));
+		// A pause can fall between the probes.
+		for (int pauses = 0; pauses < 20 && lines(Level.INFO, "Suspecting member").isEmpty(); pauses++) {
+			cluster.member(2).pause(Duration.ofSeconds(3));
+			cluster.advance(Duration.ofSeconds(10));
+		}
 		assertThat(lines(Level.INFO, "Suspecting member")).as("only where a probe has failed").hasSizeBetween(1, 6);
 		assertThat(lines(Level.INFO, "(10.0.0.2:7946) has recovered"))
 			.hasSameSizeAs(lines(Level.INFO, "Suspecting member"));

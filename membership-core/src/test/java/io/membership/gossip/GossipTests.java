@@ -160,8 +160,9 @@ class GossipTests {
 			a.memberlist().broadcast(Broadcast.unique(new byte[] { 42 }));
 			this.cluster.advance(Duration.ofMillis(1));
 		}
-		// two early rounds of three packets, and perhaps one tick
-		assertThat(peers.stream().mapToLong(GossipTests::packets).sum()).isLessThanOrEqualTo(9);
+		// Two early rounds send one packet each. A tick may follow, and earns another
+		// early round; their backlog takes two packets each.
+		assertThat(peers).allSatisfy((peer) -> assertThat(packets(peer)).isLessThanOrEqualTo(6));
 	}
 
 	@Test

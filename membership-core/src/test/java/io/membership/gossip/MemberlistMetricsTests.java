@@ -63,11 +63,12 @@ class MemberlistMetricsTests {
 
 	@Test
 	void bothSidesRecordTheTimeOfAPushPull() {
-		SimulatedMember b = this.cluster.start("b");
+		List<SimulatedMember> sides = List.of(this.cluster.startMemberlist("b", Memberlists::unassisted),
+				this.cluster.startMemberlist("c", Memberlists::unassisted));
 		this.cluster.advance(Duration.ofSeconds(10));
-		b.join(this.a);
+		sides.getFirst().join(sides.getLast());
 		this.cluster.advance(Duration.ofMillis(500));
-		assertThat(List.of(this.metrics, InternalMemberlist.of(b.memberlist()).metrics()))
+		assertThat(sides).map((side) -> InternalMemberlist.of(side.memberlist()).metrics())
 			.allSatisfy((side) -> assertThat((side.heartbeatNanoTime() - side.lastPushPullNanoTime()) / 1e9)
 				.isBetween(0.3, 0.5));
 	}
@@ -87,6 +88,8 @@ class MemberlistMetricsTests {
 
 				}));
 		b.memberlist().join(List.of("10.0.0.1:7946", "10.0.0.9:7946"));
+		this.cluster.advance(Duration.ofSeconds(1));
+		roundTrips.clear();
 		this.cluster.advance(Duration.ofSeconds(3));
 		assertThat(roundTrips).hasSize(3).containsOnly(Duration.ofMillis(10));
 		assertThat(InternalMemberlist.of(b.memberlist()).metrics().count(Counter.PUSH_PULLS_FAILED)).isOne();

@@ -24,13 +24,17 @@ class OutageTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 45, 25, 10 })
 	void aCpuLimitDoesNotDelayTheDetectionOfAVanishedHost(int percent) {
-		double limited = median(5, (outages) -> {
+		assertThat(detectionWithCpuLimit(percent)).isLessThan(detectionWithCpuLimit(100) + 1);
+	}
+
+	/** The host vanishes at the same point of the probe order with every limit. */
+	private static double detectionWithCpuLimit(int percent) {
+		return median(5, (outages) -> {
 			outages.world.members()
 				.forEach((member) -> member.faults().throttle(Duration.ofMillis(percent), Duration.ofMillis(100)));
 			outages.world.advance(Duration.ofSeconds(10));
 			return outages.vanish(1);
 		});
-		assertThat(limited).isLessThan(median(5, (outages) -> outages.vanish(1)) + 1);
 	}
 
 	@ParameterizedTest

@@ -13,6 +13,7 @@ import io.membership.MemberStatus;
 import io.membership.internal.runtime.DropReason;
 import io.membership.internal.runtime.FrameScanner;
 import io.membership.internal.runtime.Transport;
+import io.membership.internal.runtime.TransportDrop;
 import io.membership.internal.runtime.TransportHandler;
 import io.membership.internal.runtime.TransportOptions;
 import io.membership.internal.spi.WireException;
@@ -275,7 +276,10 @@ public final class ScriptedPeer implements TransportHandler {
 
 	@Override
 	public void onDropped(DropReason reason, @Nullable InetSocketAddress from) {
-		throw new AssertionError(this.name + " cannot read a stream: " + reason);
+		// A member can be paused between its connect and its request.
+		if (reason != TransportDrop.STREAM_TIMEOUT) {
+			throw new AssertionError(this.name + " cannot read a stream: " + reason);
+		}
 	}
 
 	@Override

@@ -23,6 +23,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Test;
@@ -103,6 +104,8 @@ class SeedEvidenceTests {
 	@Test
 	@Verifies("startup-refusal")
 	void anotherApplicationAtAStaleAddressBlocksNoColdStart() {
+		// The hash of the application is lost if TCP delivers it after the refusal.
+		InternalSimulation.of(this.cluster.simulation()).splitWritesInto(1460);
 		InetSocketAddress stale = established("billing", WRONG).address();
 		InetSocketAddress own = unusedAddress();
 		try (RecordedLog log = new RecordedLog(Arrival.class.getName())) {

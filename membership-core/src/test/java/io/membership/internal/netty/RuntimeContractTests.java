@@ -283,6 +283,8 @@ class RuntimeContractTests {
 
 	@Test
 	void aPacketThatIsRefusedFailsAndTheNextOneOpensANewLink() throws IOException {
+		// A packet that arrives in one read needs no budget, but no socket reads 2 MB.
+		this.simulation.splitWritesInto(65_536);
 		TestNode sender = startNode();
 		TestNode receiver = startNodeWithBudget(100_000);
 		for (byte[] packet : List.of(new byte[1], new byte[2_000_000])) {

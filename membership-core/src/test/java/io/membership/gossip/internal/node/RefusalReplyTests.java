@@ -21,6 +21,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -60,6 +61,8 @@ class RefusalReplyTests {
 	@MethodSource("mismatches")
 	void anEstablishedMemberRefusesWithItsApplication(UnaryOperator<MemberlistConfig> seedSettings,
 			UnaryOperator<MemberlistConfig> ownSettings, WireDrop reason, String advice) {
+		// The hash of the application is lost if TCP delivers it after the refusal.
+		InternalSimulation.of(this.cluster.simulation()).splitWritesInto(1460);
 		SimulatedMember seed = start("seed", seedSettings);
 		this.cluster.advance(Duration.ofSeconds(15));
 		SimulatedMember joining = start("joining", ownSettings);

@@ -44,7 +44,8 @@ class NeighborProberTests {
 		cutOff(this.peers);
 		this.suspect.tell(this.a, new Message.Suspect(1, "p1", "other"));
 		this.cluster.advance(Duration.ofSeconds(3));
-		assertThat(countSuspicions()).as("two reports and one regular probe").isEqualTo(3);
+		assertThat(countSuspicions()).as("two reports, and one regular probe unless its target is reported")
+			.isBetween(2L, 3L);
 	}
 
 	@Test

@@ -397,6 +397,8 @@ class ProbeTests {
 
 	@Test
 	void aFailedProbeDoesNotSkipTheNextInterval() {
+		// Silent peers that are asked to help send no nacks, which would slow the probes.
+		restart((config) -> config.withProbe((probe) -> probe.withAwarenessMaxMultiplier(1)));
 		helpers(4);
 		this.helpers.forEach((helper) -> helper.nacks = true);
 		Set<ScriptedPeer> silent = new HashSet<>();

@@ -52,8 +52,11 @@ class SocketFailureDetectorTests {
 		looping.crash();
 		for (int run = 0; run < 10; run++) {
 			this.cluster.advance(Duration.ofMillis(downMillis));
-			looping.start().join(members.get(0));
-			this.cluster.advance(Duration.ofSeconds(1));
+			this.cluster.await(looping.start().join(members.get(0)));
+			// Gossip can miss a member, which could then not confirm the exit of this
+			// run.
+			looping.memberlist().updateMetadata(new byte[] { (byte) run });
+			this.cluster.advance(Duration.ofMillis(990));
 			crashAndExpectTheVerdict(looping);
 		}
 	}

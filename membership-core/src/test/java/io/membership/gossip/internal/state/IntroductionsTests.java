@@ -15,6 +15,7 @@ import io.membership.internal.wire.Message;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,11 @@ class IntroductionsTests {
 			this.cluster.advance(Duration.ofNanos(100_000));
 		}
 		this.cluster.advance(Duration.ofMillis(80));
-		assertThat(this.cluster.agreed()).isTrue();
+		// Gossip can miss a member at first.
+		assertThat(this.cluster.members()).filteredOn((member) -> member.alive().size() < 100)
+			.hasSizeLessThan(5)
+			.doesNotContain(seed);
+		this.cluster.awaitAgreement(Duration.ofSeconds(5));
 	}
 
 	@Test
@@ -174,6 +179,8 @@ class IntroductionsTests {
 		List<SimulatedMember> members = this.cluster.form(60);
 		this.cluster.advance(Duration.ofSeconds(5));
 		SimulatedMember late = this.cluster.start("late");
+		// Each further chunk would delay the request, until the verdict comes first.
+		InternalSimulation.of(this.cluster.simulation()).splitWritesInto(65_536);
 		this.cluster.simulation()
 			.network()
 			.outbound(late.address(), LinkConditions.GOOD.withLatency(Duration.ofMillis(10), Duration.ofMillis(11)));

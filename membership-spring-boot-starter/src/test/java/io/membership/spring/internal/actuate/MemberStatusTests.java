@@ -129,6 +129,9 @@ class MemberStatusTests {
 
 	private final List<MemberEvent> events = new ArrayList<>();
 
+	/** A peer that returns from a partition can spread its suspicion of the other one. */
+	private final List<MemberEvent> eventsOfOther = new ArrayList<>();
+
 	private final List<Instant> eventTimes = new ArrayList<>();
 
 	private int suspicionMultiplier = 4;
@@ -217,7 +220,9 @@ class MemberStatusTests {
 		this.cluster.await("the join", () -> this.self.statusOf("peer") != null, LIMIT);
 		this.cluster.partition(this.peer);
 		other.join(this.self);
-		this.cluster.advance(MOMENT);
+		// Later, gossip can bring the peer back in place of the other one.
+		this.cluster.await("the second join", () -> this.self.statusOf("other") != null, LIMIT);
+		this.cluster.advance(Duration.ZERO);
 		assertThat(this.events).filteredOn((event) -> event.getMember().name().equals("peer"))
 			.hasExactlyElementsOfTypes(MemberJoinedEvent.class, MemberReapedEvent.class);
 		assertThat(names(this.application.template().members())).containsExactly("other", "self");
@@ -295,6 +300,9 @@ class MemberStatusTests {
 					.withMemberlist((gossip) -> gossip.withSeeds((join) -> join.withAddresses(seeds))));
 		this.application = new SimulatedApplication(this.cluster,
 				this.serf ? this.self.cluster() : this.self.memberlist(), (event) -> {
+					if (event.getMember().name().equals("other")) {
+						this.eventsOfOther.add(event);
+					}
 					if (event.getMember().name().equals("peer")) {
 						this.events.add(event);
 						this.eventTimes.add(this.application.now());
@@ -489,9 +497,10 @@ class MemberStatusTests {
 	private void assertMeters(Row row) {
 		assertThat(this.application.readMeters("membership.members", "status")).isEqualTo(expectedCounts(row));
 		// The local member's own join is not counted.
-		Map<String, Integer> expected = new HashMap<>(Map.of("joined", this.bystanders.size() - 1, "updated", 0,
-				"suspected", 0, "recovered", 0, "left", 0, "failed", 0, "reaped", 0));
-		this.events.forEach((event) -> expected.merge(typeOf(event).toLowerCase(Locale.ROOT), 1, Integer::sum));
+		Map<String, Integer> expected = new HashMap<>(
+				Map.of("joined", 0, "updated", 0, "suspected", 0, "recovered", 0, "left", 0, "failed", 0, "reaped", 0));
+		Stream.concat(this.events.stream(), this.eventsOfOther.stream())
+			.forEach((event) -> expected.merge(typeOf(event).toLowerCase(Locale.ROOT), 1, Integer::sum));
 		assertThat(this.application.readMeters("membership.member.events", "event")).isEqualTo(expected);
 	}
 

@@ -44,6 +44,9 @@ final class DefaultSimulation implements InternalSimulation {
 
 	private int nextNodeNumber;
 
+	/** Zero for random chunks. */
+	private int chunkBytes;
+
 	private UnaryOperator<TransportFactory> transportDecorator = UnaryOperator.identity();
 
 	private Supplier<HostResolver> hostResolvers = () -> InetAddress::getAllByName;
@@ -229,6 +232,15 @@ final class DefaultSimulation implements InternalSimulation {
 	@Override
 	public void keepFailures(boolean keep) {
 		this.timeline.setContinueOnFailure(keep);
+	}
+
+	@Override
+	public void splitWritesInto(int chunkBytes) {
+		this.chunkBytes = chunkBytes;
+	}
+
+	int chunkBytes() {
+		return this.chunkBytes;
 	}
 
 	@Override

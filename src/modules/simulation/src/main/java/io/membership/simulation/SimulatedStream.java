@@ -123,7 +123,11 @@ final class SimulatedStream {
 
 	/** Splits the bytes of a write into one or several chunks. */
 	List<byte[]> splitAtRandom(byte[] bytes) {
-		int[] cuts = randomChunkBoundaries(bytes.length);
+		int size = this.simulation.chunkBytes();
+		int[] cuts = (size == 0) ? randomChunkBoundaries(bytes.length)
+				: IntStream.rangeClosed(0, Math.ceilDiv(bytes.length, size))
+					.map((i) -> Math.min(i * size, bytes.length))
+					.toArray();
 		return IntStream.range(1, cuts.length)
 			.mapToObj((i) -> Arrays.copyOfRange(bytes, cuts[i - 1], cuts[i]))
 			.toList();

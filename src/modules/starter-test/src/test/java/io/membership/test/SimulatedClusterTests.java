@@ -35,7 +35,9 @@ class SimulatedClusterTests {
 		cluster.member(3).stop();
 		cluster.awaitAgreement(MINUTE);
 		assertThat(cluster.member(1).statusOf("member-3")).isEqualTo(MemberStatus.LEFT);
-		assertThat(cluster.member(1).changesOf("member-3")).containsExactly(MemberChange.JOINED, MemberChange.LEFT);
+		// The announcement of the leave is an update, unless the leave overtakes it.
+		assertThat(cluster.member(1).changesOf("member-3")).isIn(List.of(MemberChange.JOINED, MemberChange.LEFT),
+				List.of(MemberChange.JOINED, MemberChange.UPDATED, MemberChange.LEFT));
 	}
 
 	@Test

@@ -30,6 +30,9 @@ public interface InternalSimulation extends Simulation {
 	 */
 	TransportFactory transportFactory();
 
+	/** Splits each later write to a stream into chunks of a size, and not at random. */
+	void splitWritesInto(int chunkBytes);
+
 	/** Records a failure, as if code under simulation had thrown it. */
 	void recordFailure(Throwable cause);
 

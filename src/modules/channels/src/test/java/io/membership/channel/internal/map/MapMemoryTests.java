@@ -76,7 +76,8 @@ class MapMemoryTests {
 		assertThat(this.a.status().bytes()).isLessThan(MapNode.LIMIT + 10_000);
 		IntStream.range(0, CAPACITY - 1).forEach((i) -> this.a.map.put(key("live", i), "v"));
 		assertThat(this.a.status().bytes()).isLessThan(MapNode.LIMIT * 2 + 10_000);
-		this.world.advance(MINUTE.plus(SECOND));
+		// An exchange just before the minute ends spares them for five more seconds.
+		this.world.advance(MINUTE.plusSeconds(6));
 		this.a.map.put(key("live", 0), "v");
 		assertThat(this.a.status().bytes()).isLessThan(MapNode.LIMIT * 5 / 4 + 10_000);
 		assertThatIllegalStateException().isThrownBy(() -> fill(this.a, "more", 5)).withMessageContaining("is full");

@@ -303,6 +303,7 @@ class CatchUpTests {
 
 	@Test
 	void aCatchUpTakesOneSnapshotOnEachSideHoweverOftenItAsks() {
+		this.settings = (config) -> config.withExchangeInterval(Duration.ZERO);
 		Node holder = holder();
 		Node joiner = new Node("joiner", holder);
 		run(40);

@@ -67,12 +67,14 @@ class ChannelMemoryTests {
 		this.world.advance(Duration.ofSeconds(5));
 		large.chargedBytes.clear();
 		requestDifference(large);
-		assertThat(large.chargedBytes).singleElement().matches((bytes) -> bytes >= large.content.length);
+		// A periodic exchange may ask for another one.
+		assertThat(large.chargedBytes).isNotEmpty().allMatch((bytes) -> bytes >= large.content.length);
 
 		states.get(1).parts = 4000;
 		replay(states.subList(1, 2), 8);
+		large.chargedBytes.clear();
 		requestDifference(large);
-		assertThat(large.chargedBytes).as("differences while the share is half full").hasSize(1);
+		assertThat(large.chargedBytes).as("differences while the share is half full").isEmpty();
 		assertThat(large.channel.metrics().count(Counter.OVERFLOWED)).isPositive();
 		this.world.awaitAsserted(() -> assertThat(used()).isZero(), Duration.ofSeconds(30));
 	}

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
@@ -12,6 +13,7 @@ import io.membership.channel.Channels;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic.Kind;
 import io.membership.channel.internal.topic.TopicMetrics.Counter;
+import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -240,7 +242,8 @@ class ManyTopicsTests {
 
 	@Test
 	void aFewReceiversAmongManyMembersCompleteTheStreamOfASilentSender() {
-		start(30);
+		// Without probes there is no suspicion, so only a watcher can notice.
+		start(30, (gossip) -> gossip.withProbe((probe) -> probe.withInterval(Duration.ofHours(6))));
 		int[] others = IntStream.rangeClosed(4, 30).toArray();
 		for (int round = 0; round < 8; round++) {
 			String name = "_channel/" + round;
@@ -251,9 +254,9 @@ class ManyTopicsTests {
 			this.cluster.simulation().network().cut(this.cluster.member(1).address(), this.cluster.member(3).address());
 			all.get(0).send(new byte[10], 1);
 			run(3);
-			// Too short for a suspicion to spread, so only a watcher can notice.
 			this.cluster.partition(this.cluster.member(1));
-			run(1300);
+			// It asks the sender three times, more slowly after earlier partitions.
+			run(3000);
 			assertThat(all.subList(1, 3)).allMatch((each) -> each.received == 1);
 			assertThat(all.subList(3, 30)).allMatch((each) -> each.received == 0);
 			this.cluster.heal();
@@ -262,11 +265,15 @@ class ManyTopicsTests {
 	}
 
 	private void start(int members) {
+		start(members, (gossip) -> gossip);
+	}
+
+	private void start(int members, UnaryOperator<MemberlistConfig> more) {
 		this.cluster = SimulatedCluster.of(members)
 			.seed(1)
 			.memberlist()
 			.settings((config) -> config
-				.withMemberlist((gossip) -> gossip.withLimits((limits) -> limits.withMemory(MEMORY))))
+				.withMemberlist((gossip) -> more.apply(gossip).withLimits((limits) -> limits.withMemory(MEMORY))))
 			.start();
 		IntStream.rangeClosed(1, members).forEach((member) -> new Endpoint(member, "unused", Kind.STATE));
 		run(3000);

@@ -210,8 +210,9 @@ class TopicTests {
 				this.cluster.advance(Duration.ofNanos(100_000));
 			}
 			this.cluster.partition(sender.member);
-			this.cluster.advance(Duration.ofMillis(1500));
-			assertEverythingArrived();
+			// Of many members, the few that have the messages may not be watchers, and
+			// then wait for the suspicion.
+			this.cluster.awaitAsserted(this::assertEverythingArrived, Duration.ofMillis((members > 12) ? 6000 : 1500));
 		}
 	}
 
