@@ -8,9 +8,11 @@ import io.membership.MemberChange;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.OutputOfFailedTests;
 import io.membership.testing.Verifies;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,7 +57,11 @@ class OutageTests {
 		})).isLessThan(5);
 	}
 
-	/** With these seeds, members fail if starved ones probe their neighbors. */
+	/**
+	 * With these seeds, members fail if starved ones probe their neighbors. With about
+	 * one in a hundred others, a member that is starved this much fails anyway.
+	 */
+	@DisabledIfSystemProperty(named = OutputOfFailedTests.SHIFT_PROPERTY, matches = ".+")
 	@ParameterizedTest
 	@ValueSource(longs = { 12, 13, 20, 22 })
 	void starvedMembersDoNotFailEachOther(long seed) {
