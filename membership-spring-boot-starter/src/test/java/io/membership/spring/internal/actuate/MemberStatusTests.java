@@ -221,8 +221,8 @@ class MemberStatusTests {
 		this.cluster.partition(this.peer);
 		other.join(this.self);
 		// Later, gossip can bring the peer back in place of the other one.
-		this.cluster.await("the second join", () -> this.self.statusOf("other") != null, LIMIT);
-		this.cluster.advance(Duration.ZERO);
+		this.cluster.await("the second join",
+				() -> this.events.stream().anyMatch((event) -> event.getMember().name().equals("other")), LIMIT);
 		assertThat(this.events).filteredOn((event) -> event.getMember().name().equals("peer"))
 			.hasExactlyElementsOfTypes(MemberJoinedEvent.class, MemberReapedEvent.class);
 		assertThat(names(this.application.template().members())).containsExactly("other", "self");
