@@ -50,7 +50,8 @@ public final class ClusterHistory {
 	 */
 	public void add(String kind, @Nullable String member, @Nullable String name, @Nullable String text) {
 		synchronized (this) {
-			this.entries.put(this.nextId, new HistoryEntry(this.nextId, Instant.now(), kind, member, name, text));
+			this.entries.put(this.nextId,
+					new HistoryEntry(this.nextId, Instant.now().toString(), kind, member, name, text));
 			Deque<Long> ids = this.idsByKind.computeIfAbsent(kind, (key) -> new ArrayDeque<>());
 			ids.addLast(this.nextId);
 			if (ids.size() > MAX_ENTRIES_PER_KIND) {

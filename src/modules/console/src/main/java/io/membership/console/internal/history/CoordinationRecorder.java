@@ -24,7 +24,9 @@ public final class CoordinationRecorder
 			this.history.add("quorum", null, null, describeQuorum(restored.getStatus()));
 		}
 		else if (event instanceof QuorumLostEvent lost) {
-			this.history.add("quorum-lost", null, null, describeQuorum(lost.getStatus()));
+			QuorumStatus status = lost.getStatus();
+			this.history.add("quorum-lost", null, null, (status.answering() < status.required())
+					? describeQuorum(status) : "This member was paused, lost contact, or left the cluster");
 		}
 	}
 

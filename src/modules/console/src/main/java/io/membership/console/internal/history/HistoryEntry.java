@@ -1,21 +1,20 @@
 package io.membership.console.internal.history;
 
-import java.time.Instant;
-
 import org.jspecify.annotations.Nullable;
 
 /**
  * An event as observed by the local member. Names and texts are untrusted.
  *
  * @param id the ID of the entry; IDs increase, even across restarts of the application
- * @param time when the event was observed, according to the local clock
+ * @param time when the event was observed, according to the local clock, in ISO 8601
+ * whatever the application's JSON settings
  * @param kind the kind of event, such as {@code joined} or {@code query}
  * @param member name of the member that the event is about, or that sent it; {@code null}
  * if it is unknown or the event is about the cluster
  * @param name name of the user event or query; {@code null} for others
  * @param text details, at most 500 characters; {@code null} for none
  */
-public record HistoryEntry(long id, Instant time, String kind, @Nullable String member, @Nullable String name,
+public record HistoryEntry(long id, String time, String kind, @Nullable String member, @Nullable String name,
 		@Nullable String text) {
 
 	private static final int MAX_TEXT_LENGTH = 500;

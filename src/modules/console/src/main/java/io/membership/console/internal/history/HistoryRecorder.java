@@ -2,6 +2,7 @@ package io.membership.console.internal.history;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class HistoryRecorder {
 
+	/** How long the member list of a cluster can take to arrive. */
+	private static final Duration DISCOVERY = Duration.ofSeconds(5);
+
 	private final ClusterHistory history;
 
 	private final LocalNode node;
@@ -30,6 +34,9 @@ final class HistoryRecorder {
 	private final Subscription subscription;
 
 	private final Set<String> failedMembers = ConcurrentHashMap.newKeySet();
+
+	/** When the discovery of the cluster ends; {@code null} before the first peer. */
+	private @Nullable Instant discoveryEnd;
 
 	private long lastStallCount;
 
@@ -39,6 +46,7 @@ final class HistoryRecorder {
 		this.history = history;
 		this.node = node;
 		this.lastKeyFingerprint = primaryKeyFingerprint();
+		this.discoveryEnd = (cluster.allMembers().size() > 1) ? Instant.MIN : null;
 		cluster.allMembers()
 			.stream()
 			.filter((member) -> member.status() == MemberStatus.FAILED)
@@ -92,24 +100,42 @@ final class HistoryRecorder {
 
 	/** The protocol announces the removal of a failed member as that member's leave. */
 	private void recordMemberChange(SerfEvent.MembersChanged change, ClusterMember member) {
-		boolean removed = this.failedMembers.remove(member.name()) && change.type() == MemberChange.LEFT;
+		boolean hadFailed = this.failedMembers.remove(member.name());
 		if (change.type() == MemberChange.FAILED) {
 			this.failedMembers.add(member.name());
 		}
-		this.history.add(removed ? "removed" : entryKindOf(change, member), member.name(), null,
+		this.history.add(entryKindOf(change, member, hadFailed), member.name(), null,
 				Addresses.format(member.address()));
 	}
 
-	private static String entryKindOf(SerfEvent.MembersChanged change, ClusterMember member) {
+	private String entryKindOf(SerfEvent.MembersChanged change, ClusterMember member, boolean hadFailed) {
 		return switch (change.type()) {
-			case JOINED -> "joined";
+			case JOINED -> (!hadFailed && recordDiscovery(member)) ? "discovered" : "joined";
 			case UPDATED -> (change.statusOnly() && member.status() == MemberStatus.LEAVING) ? "leaving" : "updated";
 			case SUSPECTED -> "suspected";
 			case RECOVERED -> "recovered";
-			case LEFT -> "left";
+			case LEFT -> hadFailed ? "removed" : "left";
 			case FAILED -> "failed";
 			case REAPED -> "forgotten";
 		};
+	}
+
+	/**
+	 * Returns whether a peer belongs to the first ones that this member sees. They appear
+	 * to join, but may have been running for weeks. The time counts from the first peer,
+	 * because a seed without seeds of its own is only found later, by the others.
+	 */
+	private boolean recordDiscovery(ClusterMember member) {
+		InternalMemberlist memberlist = this.node.memberlist();
+		if (member.name().equals(memberlist.config().name())) {
+			return false;
+		}
+		Instant end = this.discoveryEnd;
+		if (end == null || !memberlist.arrivalState().isEstablished()) {
+			end = member.since().plus(DISCOVERY);
+			this.discoveryEnd = end;
+		}
+		return member.since().isBefore(end);
 	}
 
 	private static @Nullable String maskedPayloadOf(SerfEvent.User event) {

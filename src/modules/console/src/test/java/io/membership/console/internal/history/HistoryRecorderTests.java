@@ -2,10 +2,15 @@ package io.membership.console.internal.history;
 
 import java.time.Duration;
 
+import io.membership.jobs.QuorumState;
+import io.membership.jobs.QuorumStatus;
+import io.membership.jobs.event.QuorumLostEvent;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.internal.spi.LocalNode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,6 +49,38 @@ class HistoryRecorderTests {
 		assertThat(history.entriesAfter(0)).map((entry) -> entry.member() + " " + entry.kind())
 			.contains(stopped.name() + " left", crashed.name() + " removed")
 			.doesNotContain(crashed.name() + " left");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void theMembersThatANewcomerFindsHaveNotJustJoined(boolean joinsLate) {
+		SimulatedCluster world = SimulatedCluster.of(3).start();
+		SimulatedMember seed = world.members().get(0);
+		SimulatedMember member = world.start("newcomer");
+		ClusterHistory history = new ClusterHistory();
+		HistoryRecorder recorder = new HistoryRecorder(history, new LocalNode(member.cluster()), member.cluster());
+		world.advance(joinsLate ? Duration.ofHours(1) : Duration.ZERO);
+		world.await(joinsLate ? seed.join(member) : member.join(seed));
+		world.advance(Duration.ofSeconds(10));
+		assertThat(history.entriesAfter(0)).filteredOn((entry) -> !"newcomer".equals(entry.member()))
+			.map(HistoryEntry::kind)
+			.containsExactly("discovered", "discovered", "discovered");
+
+		world.await(world.start("later").join(seed));
+		world.advance(Duration.ofSeconds(10));
+		recorder.close();
+		assertThat(history.entriesAfter(0)).map((entry) -> entry.member() + " " + entry.kind())
+			.endsWith("later joined");
+	}
+
+	@Test
+	void aLostQuorumIsNotExplainedWithNumbersThatSuffice() {
+		ClusterHistory history = new ClusterHistory();
+		CoordinationRecorder recorder = new CoordinationRecorder(history);
+		recorder.onApplicationEvent(new QuorumLostEvent(new QuorumStatus(QuorumState.LOST, 1, 2)));
+		recorder.onApplicationEvent(new QuorumLostEvent(new QuorumStatus(QuorumState.LOST, 3, 1)));
+		assertThat(history.entriesAfter(0)).map(HistoryEntry::text)
+			.containsExactly("1 reachable, 2 required", "This member was paused, lost contact, or left the cluster");
 	}
 
 	@Test
