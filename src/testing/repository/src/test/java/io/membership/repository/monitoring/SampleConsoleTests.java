@@ -1,5 +1,6 @@
 package io.membership.repository.monitoring;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.testing.Browser;
 import io.membership.testing.BrowserTab;
+import io.membership.testing.LoadBalancer;
 import io.membership.testing.RequiresProgram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +61,43 @@ class SampleConsoleTests {
 				page.evaluate("document.querySelector('#dialog-yes').click()");
 				page.await("document.querySelector('.events')?.textContent.includes('deploy was published<b>v7</b>')");
 			}
+		}
+	}
+
+	@Test
+	void throughALoadBalancerAMaintenanceEndsOnlyOnTheMemberThatThePageShows(@TempDir Path folder) throws IOException {
+		try (SampleProcess first = new SampleProcess(folder, "node-1", Map.of());
+				Browser browser = new Browser(folder)) {
+			first.start();
+			try (SampleProcess second = new SampleProcess(folder, "node-2",
+					Map.of("membership.join", first.address()))) {
+				second.launch();
+				browser.start();
+				second.awaitReady();
+				List.of(first, second)
+					.forEach((member) -> member.actuator()
+						.post("clusterservices", Map.of("maintenance", true, "reason", "a new kernel")));
+				endTheMaintenance(browser, first, second);
+				assertThat(List.of(first, second))
+					.map((member) -> member.actuator().get("clusterservices").path("local").toString())
+					.map((services) -> services.contains("_node_maintenance"))
+					.containsExactly(false, true);
+			}
+		}
+	}
+
+	private static void endTheMaintenance(Browser browser, SampleProcess shown, SampleProcess other)
+			throws IOException {
+		try (LoadBalancer balancer = new LoadBalancer(LoadBalancer.Unit.REQUEST, shown.httpPort());
+				BrowserTab page = browser.open(
+						"http://127.0.0.1:" + balancer.port() + "/actuator/clusterconsole/#services", 1200, 900,
+						"light")) {
+			page.await("document.querySelector('.actions button')?.textContent === 'End member maintenance'");
+			balancer.route(shown.httpPort(), other.httpPort());
+			page.await("!document.querySelector('#affinity').hidden");
+			page.evaluate(
+					"document.querySelector('.actions button').click(); document.querySelector('#dialog-yes').click()");
+			page.await("document.querySelector('.notice')?.textContent === 'The maintenance of node-1 has ended.'");
 		}
 	}
 

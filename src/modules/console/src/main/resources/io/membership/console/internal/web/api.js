@@ -1,7 +1,16 @@
 // Client for the actuator endpoints. All URLs are relative to this page, so that it works behind a reverse proxy.
 
+import {answering, heard, isRestarted, isSame, missed, pin, pinned, required, seek, senderOf} from './affinity.js';
+
 const LIMIT_MILLIS = 30000;
 const SETTINGS_MILLIS = 10000;
+
+/** How long a read waits for one of several members, which may be a frozen one that the page does not even show. */
+const ATTEMPT_MILLIS = 1500;
+const MISDIRECTED = 421;
+
+/** Concurrent requests use separate connections, which a balancer may have given to different members. */
+const PROBES = 4;
 const ACCEPTED_TOKEN = 'membership-console.csrf-source';
 
 const here = location.pathname.replace(/\/+$/, '');
@@ -11,9 +20,25 @@ let base = '';
 export class Refused extends Error {
 }
 
-/** Loads the list of accessible endpoints from the console endpoint. */
+/** An operation may or may not have reached its member. */
+export class Unanswered extends Error {
+  constructor(reason) {
+    super(`${reason} The operation may have been carried out, or may still be. Check before you repeat it.`);
+  }
+}
+
+/**
+ * Loads the list of accessible endpoints from the console endpoint, and pins the member that gave it. The request names no member,
+ * because a browser can repeat a refused one unseen, and the page would never notice that others answer.
+ */
 export async function connect() {
-  settings = await read(await send(here, {}, SETTINGS_MILLIS));
+  const response = await fetchFrom(required(), here, {limit: SETTINGS_MILLIS, anyRun: true});
+  settings = await read(response);
+  const probes = pinned ? 0 : PROBES;
+  pin(senderOf(response));
+  for (let probe = 0; probe < probes; probe++) {
+    skipTurns(1);
+  }
   base = here.slice(0, here.length - settings.path.length);
   return settings;
 }
@@ -47,18 +72,27 @@ function address(endpoint, path = '', parameters = {}) {
   return `${base}${settings.endpoints[endpoint]?.path ?? endpoint}${path}${query.size ? `?${query}` : ''}`;
 }
 
-export function get(endpoint, path, parameters, options) {
-  return request(address(endpoint, path, parameters), options ?? {});
+/** The patience is how long the endpoint normally takes at most, if it contacts other members. */
+export function get(endpoint, path, parameters, patience) {
+  return request(address(endpoint, path, parameters), patience);
 }
 
 /** Loads the parts of the overview that the console's own endpoint provides. */
 export function overview() {
-  return request(`${here}/overview`, {});
+  return request(`${here}/overview`);
 }
 
-/** Opens the stream of the event history. */
-export function history() {
-  return new EventSource(`${here}/events`);
+export function eventsAfter(id) {
+  return request(`${here}/events?after=${id}`);
+}
+
+/** Opens the stream of the events after an ID, and returns its body. */
+export async function openStream(id, signal) {
+  const response = await fetchFrom(pinned, `${here}/events`, {signal, headers: {Accept: 'text/event-stream', 'Last-Event-ID': id}});
+  if (!response.ok || !senderOf(response)) {
+    throw new Refused(explain(response));
+  }
+  return response.body;
 }
 
 export function post(endpoint, path, body, limit) {
@@ -71,42 +105,91 @@ export function remove(endpoint, path, parameters) {
 
 /** An operation that is no longer permitted ends in a 405, or in a 404 if nothing else is mapped to its path. */
 async function change(endpoint, url, options, limit) {
-  const response = await write(url, options, limit);
-  if ([404, 405].includes(response.status)) {
-    await connect();
+  const member = pinned;
+  const response = await deliver(member, naming(member, url), {...options, limit});
+  if ([404, 405].includes(response.status) && member === pinned) {
+    settings = await request(here);
     if (!can(endpoint, options.method)) {
       throw new Refused(notPermitted(endpoint));
     }
   }
-  return read(response);
+  if (isRejected(response) || isClientError(response)) {
+    return read(response);
+  }
+  if (senderOf(response)?.name !== member.name) {
+    throw new Unanswered(`The response, with status ${response.status}, did not come from ${member.name}.`);
+  }
+  return read(response).catch((error) => {
+    throw new Unanswered(response.ok ? 'The response was incomplete.' : error.message);
+  });
+}
+
+/** Sends an operation until it reaches its member. It is only repeated after a response that proves that nothing was done. */
+async function deliver(member, url, options) {
+  let rejection = null;
+  const response = await seek(async (round) => {
+    // Fetching a token and sending the operation could take turns with a strict rotation forever.
+    await skipTurns(round > 0 ? randomBelow(2) : 0);
+    let tokens = await csrfTokens();
+    // Without a cookie, the token belongs to a session, which only one member knows and any other replaces.
+    const inSession = tokens.length === 1 && tokens[0].source === 'page';
+    const several = answering() > 1;
+    if (inSession && several) {
+      tokens = await csrfTokens(member);
+      await skipTurns(round % 2 === 0 ? answering() - 1 : randomBelow(answering()));
+    }
+    const result = await write(url, options, tokens, inSession && several);
+    if (tokens.length > 0 && isRejected(result)) {
+      // Another member may have rejected or replaced the token, even one that the page has not met yet.
+      await skipTurns(several ? 0 : 2);
+      rejection = result;
+      return answering() === 1 && result;
+    }
+    const sender = senderOf(result);
+    return !(result.status === MISDIRECTED || (sender && sender.name !== member.name && isClientError(result))) && result;
+  }, LIMIT_MILLIS) ?? rejection;
+  if (!response) {
+    throw new Refused(`The operation has not reached ${member.name}. Other members have answered, and have done nothing.`);
+  }
+  return response;
 }
 
 /**
  * Sends a request with each form of the CSRF token until one is accepted. A rejected request never reaches the endpoint. With HTTP
  * Basic, it can end in a 401, which makes the browser forget the password, so the accepted form is tried first from then on.
  */
-async function write(url, options, limit) {
-  const [first, second] = await csrfTokens();
-  const attempt = (headers) => send(url, {...options, headers: {...options.headers, ...headers}}, limit);
-  const rejected = (response) => [401, 403].includes(response.status) || response.redirected;
+async function write(url, options, [first, second], expectRejection) {
+  const attempt = (headers) => send(url, {...options, headers: {...options.headers, ...headers}}).catch((error) => {
+    throw new Unanswered(error.message);
+  });
   // X-Requested-With suppresses the login dialog, because no password helps with the wrong token.
-  let response = await attempt({...first?.header, ...(second && {'X-Requested-With': 'XMLHttpRequest'})});
-  if (second && rejected(response)) {
+  let response = await attempt({...first?.header, ...((second || expectRejection) && {'X-Requested-With': 'XMLHttpRequest'})});
+  if (second && isRejected(response)) {
     // A stateless application replaces the token with each authenticated request.
     response = await attempt((await csrfTokens()).find(({source}) => source === second.source)?.header);
-    if (!rejected(response)) {
+    if (!isRejected(response)) {
       localStorage.setItem(ACCEPTED_TOKEN, second.source);
     }
   }
   return response;
 }
 
+/** Returns whether a request was stopped before it reached a member's endpoint. */
+function isRejected(response) {
+  return !senderOf(response) && ([401, 403].includes(response.status) || response.redirected);
+}
+
+function isClientError({status}) {
+  return status >= 400 && status < 500;
+}
+
 /**
  * Returns the CSRF tokens to try. By default, Spring Security accepts only the masked token of a page, and with csrf.spa() only the
  * raw one of its cookie. The page is requested again because each login or new session replaces the token.
+ * It comes from the given member, or otherwise from any.
  */
-async function csrfTokens() {
-  const page = await (await send(`${here}/`, {headers: {Accept: 'text/html'}})).text();
+async function csrfTokens(member = null) {
+  const page = await (await fetchFrom(member, `${here}/`, {headers: {Accept: 'text/html'}})).text();
   const meta = (name) => page.match(`<meta name="${name}" content="([^"]*)"`)?.[1];
   const cookie = decodeURIComponent(document.cookie.match(/(?:^|; )XSRF-TOKEN=([^;]+)/)?.[1] ?? '');
   const tokens = Object.entries({cookie, page: meta('_csrf')}).filter(([, token]) => token)
@@ -114,16 +197,76 @@ async function csrfTokens() {
   return cookie && localStorage.getItem(ACCEPTED_TOKEN) === 'page' ? tokens.reverse() : tokens;
 }
 
-async function request(url, options) {
-  return read(await send(url, options));
+async function request(url, patience) {
+  return read(await fetchFrom(pinned, naming(pinned, url), {patience}));
 }
 
-async function send(url, options, limit = LIMIT_MILLIS) {
-  const headers = {Accept: 'application/json', ...options.headers};
+function naming(member, url) {
+  return `${url}${url.includes('?') ? '&' : '?'}member=${encodeURIComponent(member.name)}`;
+}
+
+/**
+ * Repeats a read until a run of a member answers it, or with null any member. A response that concerns all members,
+ * such as a demand to log in, is returned too. A failure is repeated, because a balancer can still list a member that is gone.
+ */
+async function fetchFrom(member, url, {anyRun = false, patience = ATTEMPT_MILLIS, limit = LIMIT_MILLIS, ...options}) {
+  const begunAt = Date.now();
+  let problem = null;
+  let failures = 0;
+  const response = await seek(async () => {
+    const wait = answering() > 1 ? patience * (1 + failures / 4) : limit;
+    const result = await send(url, {...options, limit}, wait).catch((error) => error);
+    if (result instanceof Refused) {
+      options.signal?.throwIfAborted();
+      problem = result.message;
+      failures++;
+      return null;
+    }
+    const sender = senderOf(result);
+    if (sender ? !member || isSame(sender, member) || (anyRun && isRestarted(sender)) : isRejected(result) || isClientError(result)) {
+      return result;
+    }
+    result.body?.cancel();
+    if (!sender) {
+      problem = result.ok ? 'The response lacks the header Membership-Member.' : explain(result);
+    } else if (isRestarted(sender)) {
+      throw new Refused(`${sender.name} has restarted.`);
+    } else if (result.status !== MISDIRECTED) {
+      // Only a refusal closes the connection, which a balancer of connections would keep using.
+      await skipTurns(randomBelow(2), naming(member, here));
+    }
+    return null;
+  }, limit);
+  if (response) {
+    return response;
+  }
+  throw new Refused(member && member === pinned && missed(begunAt) ? `Other members answer, but ${member.name} does not.` : problem ?? 'The application does not answer.');
+}
+
+/** Sends requests without an effect, so that a load balancer turns to other members. */
+async function skipTurns(turns, url = here) {
+  for (let turn = 0; turn < turns; turn++) {
+    await send(url, {limit: ATTEMPT_MILLIS}).then((response) => response.text()).catch(() => {});
+  }
+}
+
+function randomBelow(bound) {
+  return Math.floor(Math.random() * bound);
+}
+
+/** The limit applies to the whole response unless there is a signal, and the patience to its beginning. */
+async function send(url, {limit = LIMIT_MILLIS, signal = AbortSignal.timeout(limit), headers, ...options}, patience = limit) {
+  const silence = new AbortController();
+  const timer = setTimeout(() => silence.abort(new DOMException('No response', 'TimeoutError')), patience);
   try {
-    return await fetch(url, {cache: 'no-store', credentials: 'same-origin', signal: AbortSignal.timeout(limit), ...options, headers});
+    const response = await fetch(url, {cache: 'no-store', credentials: 'same-origin', ...options,
+      signal: AbortSignal.any([signal, silence.signal]), headers: {Accept: 'application/json', ...headers}});
+    heard(senderOf(response));
+    return response;
   } catch (error) {
     throw new Refused(error.name === 'TimeoutError' ? 'The application did not answer in time.' : 'The application does not answer.');
+  } finally {
+    clearTimeout(timer);
   }
 }
 
@@ -133,7 +276,7 @@ async function read(response) {
   }
   const isJson = (response.headers.get('Content-Type') || '').includes('json');
   const answer = isJson ? await response.json().catch(() => null) : null;
-  if (response.ok && answer) {
+  if (response.ok && answer && senderOf(response)) {
     return answer;
   }
   throw new Refused(explain(response, answer));

@@ -1,15 +1,19 @@
+import {balancing, pinned} from './affinity.js';
 import {can, permissions, speaksSerf} from './api.js';
 import * as diagnosis from './diagnosis.js';
-import {duration, el, list, setText} from './dom.js';
+import {duration, el, list, readable, setText} from './dom.js';
 import {focusOn, keepingFocus} from './focus.js';
 import {contact, onChange, staleness, watch} from './freshness.js';
 import {health} from './health.js';
+import {isLive} from './history.js';
 import * as keys from './keys.js';
 import * as map from './map.js';
 import * as members from './members.js';
 import * as messages from './messages.js';
+import {showSending} from './operations.js';
 import * as overview from './overview.js';
 import {onNavigation, route} from './route.js';
+import {keepingSelection} from './selection.js';
 import * as services from './services.js';
 import {clusterFeed, pollingMillis, store} from './store.js';
 import * as timeline from './timeline.js';
@@ -23,14 +27,16 @@ const main = document.getElementById('main');
 let current = null;
 
 function draw() {
-  keepingFocus(() => {
+  keepingSelection(() => keepingFocus(() => {
     if (contact.startedAt && (current?.id !== route().view || current.permissions !== permissions())) {
       open(route().view);
     }
     showHeader();
+    showAffinity();
     showFreshness();
     current?.view?.update();
-  });
+    showSending(main);
+  }));
 }
 
 function open(id) {
@@ -77,20 +83,31 @@ function showHeader() {
   const {level, title, reasons} = health();
   const pill = document.getElementById('health');
   setText(pill, title);
-  Object.assign(pill, {className: `badge ${level}`, title: reasons.join(' '), hidden: !can('cluster')});
-  const name = store.cluster?.self.name;
+  Object.assign(pill, {className: `badge ${level}`, title: readable(reasons.join(' ')), hidden: !can('cluster')});
+  const name = store.cluster?.self.name ?? (can('cluster') ? null : pinned?.name);
   setText(document.getElementById('self'), name ?? 'Cluster');
-  document.title = name ? `${name} \u2013 cluster console` : 'Cluster console';
+  document.title = name ? `${readable(name)} \u2013 cluster console` : 'Cluster console';
+}
+
+function showAffinity() {
+  const {several, movedFrom} = balancing;
+  const text = [movedFrom && `${movedFrom} stopped answering at this address, so this page has moved to ${pinned.name}.`,
+    several && `Several members answer at this address. This page shows the view of ${pinned.name}, and only that member gets its operations.`].filter(Boolean).join(' ');
+  const banner = document.getElementById('affinity');
+  banner.hidden = !text;
+  setText(banner, text);
 }
 
 function showFreshness() {
-  const stale = staleness([...current?.view?.feeds ?? [], ...(can('cluster') ? [clusterFeed] : [])]);
-  const [state, text] = stale ? ['lost', contact.problem ? 'Disconnected' : 'Out of date']
-    : store.live ? ['live', 'Live'] : ['polling', `Updated every ${duration(pollingMillis())}`];
+  const feeds = [...current?.view?.feeds ?? [], ...(can('cluster') ? [clusterFeed] : [])];
+  const stale = staleness(feeds);
+  const outdated = feeds.some((feed) => feed.outdated);
+  const [state, text] = stale ? ['lost', contact.problem ? 'Disconnected' : 'Out of date'] : outdated ? ['polling', 'Updating']
+    : isLive() ? ['live', 'Live'] : ['polling', `Updated every ${duration(pollingMillis())}`];
   const connection = document.getElementById('connection');
   setText(connection, text);
   connection.className = `connection ${state}`;
-  document.body.classList.toggle('stale', Boolean(stale));
+  document.body.classList.toggle('stale', Boolean(stale) || outdated);
   const banner = document.getElementById('freshness');
   banner.hidden = !stale;
   setText(banner, stale ? describe(stale) : '');

@@ -1,4 +1,4 @@
-import {asOf, badge, button, count, dateTime, el, list, milliseconds, setText} from './dom.js';
+import {address, asOf, badge, button, count, dateTime, el, list, milliseconds, setText} from './dom.js';
 import {changed} from './freshness.js';
 import {describeArrival} from './health.js';
 import {diagnosisFeed} from './store.js';
@@ -37,11 +37,11 @@ function sections({findings, self, seeds, providers, refusals, condition, finger
   return [
     ...findings.map((it) => el('section', {class: 'card finding'}, finding(it))),
     seeds.length > 0 && table('Seeds', ['Seed', 'Address', 'UDP', 'TCP'], seeds.flatMap((seed) => seed.targets.length
-      ? seed.targets.map((target) => [seed.seed, target.isSelf ? `${target.address} (this member)` : target.address, reached(target.udp), reached(target.tcp)])
+      ? seed.targets.map((target) => [seed.seed, el('span', {}, address(target.address), target.isSelf && ' (this member)'), reached(target.udp), reached(target.tcp)])
       : [[seed.seed, seed.error ?? '', '', '']])),
     providers.length > 0 && table('Seed providers', ['Provider', 'Seeds', 'Last answer'], providers.map((it) => [it.name, it.seeds, it.last.error ?? dateTime(it.last.at)])),
     refusals.length > 0 && table('Refused traffic', ['Reason', 'Count', 'From'], refusals.map((it) => [it.reason, it.count, it.peers.join(', ')])),
-    table('This member', [], [['Name', self.name], ['Bound to', self.bound], ['Advertises', `${self.advertised}, ${self.reason}`], ['Members that it sees', self.members],
+    table('This member', [], [['Name', self.name], ['Bound to', address(self.bound)], ['Advertises', el('span', {}, address(self.advertised), `, ${self.reason}`)], ['Members that it sees', self.members],
       ['Arrival', describeArrival(self.arrival)], ['Clock', dateTime(condition.clock)], ['Health score', condition.healthScore], ['Stalls', condition.stalls],
       ['Keys', fingerprints.keys.join(', ') || 'none: the cluster is not encrypted'], ['Cluster name', fingerprints.clusterName ?? 'none']], true),
   ];

@@ -6,6 +6,17 @@ import {memberHref, parameter, setParameter} from './route.js';
 
 const SVG = 'http://www.w3.org/2000/svg';
 
+/** The characters that override or nest the direction of the text that follows them. */
+const DIRECTION_CONTROLS = /[\u202a-\u202e\u2066-\u2069]/g;
+
+/** The length of the longest IPv4 address with a port. */
+const SHORT_ADDRESS = 21;
+
+/** Spells out the characters with which a name could reverse the rest of a sentence. */
+export function readable(text) {
+  return text.replace(DIRECTION_CONTROLS, (control) => `<U+${control.charCodeAt(0).toString(16).toUpperCase()}>`);
+}
+
 function fill(node, attributes, children) {
   for (const [name, value] of Object.entries(attributes)) {
     if (value === undefined || value === null || value === false) {
@@ -14,10 +25,11 @@ function fill(node, attributes, children) {
     if (typeof value === 'function') {
       node.addEventListener(name, value);
     } else {
-      node.setAttribute(name, value === true ? '' : value);
+      node.setAttribute(name, value === true ? '' : name === 'aria-label' ? readable(value) : value);
     }
   }
-  node.append(...children.flat().filter((child) => child !== null && child !== undefined && child !== false));
+  node.append(...children.flat().filter((child) => child !== null && child !== undefined && child !== false)
+    .map((child) => typeof child === 'string' ? readable(child) : child));
   return node;
 }
 
@@ -32,8 +44,8 @@ export function svg(tag, attributes = {}, ...children) {
 
 /** Changes a text only if it differs, so that a selection stays and a screen reader does not repeat it. */
 export function setText(node, text) {
-  if (node.textContent !== text) {
-    node.textContent = text;
+  if (node.textContent !== readable(text)) {
+    node.textContent = readable(text);
   }
 }
 
@@ -56,7 +68,7 @@ const known = new WeakMap();
 
 /**
  * Shows a list of items, and replaces only the nodes that have changed, so that focus, selection and scroll position stay.
- * Each item is {key, render, version}: a node is created again if the version differs.
+ * Each item is {key, render, version}: a node is created again if the version differs, or the day, which dates depend on.
  */
 export function list(parent, items) {
   if (parent.contains(document.activeElement)) {
@@ -70,16 +82,17 @@ function reconcile(parent, items) {
   const before = known.get(parent) || new Map();
   const after = new Map();
   let next = parent.firstChild;
+  const day = today();
   for (const {key, version, render} of items) {
     let entry = before.get(key);
-    if (!entry || entry.version !== version) {
+    if (!entry || entry.version !== version || entry.day !== day) {
       const node = render();
       if (entry) {
         node.querySelector('details')?.toggleAttribute('open', entry.node.querySelector('details[open]') !== null);
         next = next === entry.node ? node : next;
         entry.node.replaceWith(node);
       }
-      entry = {version, node};
+      entry = {version, day, node};
     }
     if (entry.node === next) {
       next = next.nextSibling;
@@ -130,8 +143,8 @@ document.getElementById('dialog-no').addEventListener('click', () => document.ge
 export function confirmed({title, text, action, danger = false, field = ''}) {
   const dialog = document.getElementById('dialog');
   const yes = document.getElementById('dialog-yes');
-  document.getElementById('dialog-title').textContent = title;
-  document.getElementById('dialog-text').textContent = text;
+  setText(document.getElementById('dialog-title'), title);
+  setText(document.getElementById('dialog-text'), text);
   yes.textContent = action;
   yes.className = danger ? 'danger' : 'primary';
   const input = document.getElementById('dialog-input');
@@ -184,10 +197,14 @@ export function milliseconds(value) {
   return `${value < 10 ? value.toFixed(1) : Math.round(value)} ms`;
 }
 
+export function today() {
+  return new Date(memberTime()).toDateString();
+}
+
 export function clock(instant) {
   const time = new Date(instant);
   const text = time.toLocaleTimeString([], {hour: '2-digit', minute: '2-digit', second: '2-digit', hourCycle: 'h23'});
-  return time.toDateString() === new Date(memberTime()).toDateString() ? text : `${time.toLocaleDateString([], {month: 'short', day: 'numeric'})} ${text}`;
+  return time.toDateString() === today() ? text : `${time.toLocaleDateString([], {month: 'short', day: 'numeric'})} ${text}`;
 }
 
 /** Says when the data of a feed was loaded. */
@@ -204,6 +221,12 @@ const STATUSES = ['alive', 'suspect', 'leaving', 'failed', 'left', 'passing', 'w
 /** A status badge, distinguishable by shape as well as by color. */
 export function badge(status, text = status) {
   return el('span', {class: `badge ${STATUSES.includes(status) ? status : 'info'}`}, text);
+}
+
+/** Shows a host and port. Only a long one wraps, after a dot or a colon of its host. */
+export function address(text) {
+  const parts = text.length <= SHORT_ADDRESS ? [text] : text.match(/[^.:]{1,24}(?::\d+$|[.:]*)|[.:]+/g);
+  return el('span', {class: 'address'}, parts.flatMap((part, index) => index ? [el('wbr'), part] : part));
 }
 
 /** Links to the details of a member. */

@@ -1,5 +1,6 @@
 // Decides whether the data on the page is current. A heartbeat detects a silent or restarted member, and all polled data comes from feeds.
 
+import {pinned, withDetours} from './affinity.js';
 import {connect} from './api.js';
 
 const TICK_MILLIS = 200;
@@ -11,6 +12,9 @@ const HEARTBEAT_PATIENCE_MILLIS = 2500;
 const PATIENCE_MILLIS = 4000;
 const RETRY_MILLIS = 2000;
 
+/** After a longer time in a hidden tab or on a suspended machine, the data no longer counts as current. */
+const ABSENCE_MILLIS = 5000;
+
 /** The member that serves the page: when its run began, and why it cannot be reached, if so. */
 export const contact = {startedAt: null, problem: null};
 
@@ -18,6 +22,8 @@ const feeds = [];
 const changeListeners = new Set();
 const restartListeners = new Set();
 let clockOffset = 0;
+let heardFrom = null;
+let watchedAt = Date.now();
 
 /** Calls a listener after each change of the data or of its freshness. */
 export function onChange(listener) {
@@ -28,7 +34,7 @@ export function changed() {
   changeListeners.forEach((listener) => listener());
 }
 
-/** Calls a listener when the member has restarted, so that it can drop what it holds of the earlier run. */
+/** Calls a listener when the member has restarted or the page has moved to another, so that it can drop what it holds. */
 export function onRestart(listener) {
   restartListeners.add(listener);
 }
@@ -42,6 +48,9 @@ export function memberTime(browserTime = Date.now()) {
 export class Feed {
   value = null;
   problem = null;
+
+  /** Whether the value dates from before an absence of the page. */
+  outdated = false;
   loadedAt = 0;
   askedAt = 0;
   #options;
@@ -70,7 +79,14 @@ export class Feed {
   /** Drops the value, and the response to a running request. */
   reset() {
     this.value = null;
+    this.outdated = false;
     this.loadedAt = 0;
+    this.retry();
+  }
+
+  /** Reloads after an absence of the page. */
+  resume() {
+    this.outdated = this.value !== null;
     this.retry();
   }
 
@@ -93,12 +109,13 @@ export class Feed {
     const request = this.#options.load();
     this.#request = request;
     this.#urgent = false;
-    const overdue = setTimeout(() => this.#report(request, 'The application is slow to answer.'), this.#options.patience);
+    const overdue = setTimeout(() => this.#report(request, 'The application is slow to answer.'), withDetours(this.#options.patience));
     const {value, error} = await request.then((it) => ({value: it}), (it) => ({error: it}));
     clearTimeout(overdue);
     if (this.#request === request) {
       this.#request = null;
       this.askedAt = Date.now();
+      this.outdated = false;
       this.problem = error?.message ?? null;
       if (!error) {
         this.value = value;
@@ -134,15 +151,25 @@ export function staleness(shown) {
 export function watch() {
   heartbeat();
   setInterval(pollFeeds, TICK_MILLIS);
+  document.addEventListener('visibilitychange', pollFeeds);
 }
 
 function pollFeeds() {
+  if (document.hidden) {
+    return;
+  }
+  const returned = Date.now() - watchedAt > ABSENCE_MILLIS;
+  watchedAt = Date.now();
+  if (returned) {
+    feeds.forEach((feed) => feed.resume());
+    changed();
+  }
   feeds.forEach((feed) => feed.poll());
 }
 
 /** Reads the page's settings, which include the permissions, the member's clock and the start of its run. */
 async function heartbeat() {
-  const silence = setTimeout(lose, HEARTBEAT_PATIENCE_MILLIS, 'The application does not answer.');
+  const silence = setTimeout(lose, withDetours(HEARTBEAT_PATIENCE_MILLIS), 'The application does not answer.');
   const {settings, error} = await connect().then((it) => ({settings: it}), (it) => ({error: it}));
   clearTimeout(silence);
   setTimeout(() => document.hidden ? document.addEventListener('visibilitychange', heartbeat, {once: true}) : heartbeat(), HEARTBEAT_MILLIS);
@@ -159,9 +186,10 @@ function lose(problem) {
 }
 
 function hear({startedAt, now}) {
-  const restarted = contact.startedAt !== startedAt;
+  const restarted = heardFrom !== pinned;
   const returned = contact.problem !== null;
   Object.assign(contact, {startedAt, problem: null});
+  heardFrom = pinned;
   clockOffset = Date.parse(now) - Date.now();
   if (restarted) {
     feeds.forEach((feed) => feed.reset());

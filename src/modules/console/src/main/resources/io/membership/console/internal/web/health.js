@@ -73,7 +73,7 @@ export function health() {
   if (problem) {
     return {level: 'critical', title: contact.problem ? 'No connection' : 'Out of date', reasons: [problem, store.cluster && 'This page shows the last known state.'].filter(Boolean)};
   }
-  if (!store.cluster) {
+  if (!store.cluster || clusterFeed.outdated) {
     return {level: 'info', title: 'Checking', reasons: []};
   }
   const {quorum, self} = store.cluster;
@@ -96,7 +96,10 @@ export function health() {
   if (reasons.length) {
     return {level: 'warning', title: 'Degraded', reasons};
   }
-  if (can('clusterdiagnosis') && !diagnosisFeed.value) {
+  if (overviewFeed.outdated) {
+    return {level: 'info', title: 'Checking', reasons: []};
+  }
+  if (can('clusterdiagnosis') && (!diagnosisFeed.value || diagnosisFeed.outdated)) {
     return {level: 'info', title: 'Checking', reasons: ['Waiting for the diagnosis.']};
   }
   return {level: 'passing', title: 'Members healthy', reasons: [`No member is known to have failed${quorum ? ', and the quorum is present' : ''}.`,

@@ -1,7 +1,9 @@
 import {can, get, hasHistory, post} from './api.js';
-import {asOf, badge, button, confirmed, el, list, memberLink, notice, PAGE, pager, setText} from './dom.js';
+import {asOf, badge, button, el, list, memberLink, PAGE, pager, setText} from './dom.js';
 import {onRestart} from './freshness.js';
-import {store, survey} from './store.js';
+import {eventHistory} from './history.js';
+import {isSending, operate} from './operations.js';
+import {survey} from './store.js';
 import {eventItems} from './timeline.js';
 
 export const title = 'Keys';
@@ -15,10 +17,9 @@ const ROTATION_MILLIS = 300000;
 const NO_KEY = 'encryption not enabled';
 
 let parts = null;
-let rotating = false;
 
 /** Listing the keys queries the whole cluster, so it runs only while this view is open. */
-const keysFeed = survey('clusterkeys', {wanted: () => parts?.keys.isConnected, hurried: () => rotating});
+const keysFeed = survey('clusterkeys', {wanted: () => parts?.keys.isConnected, hurried: () => isSending('rotation')});
 export const feeds = [keysFeed];
 
 onRestart(() => parts?.steps.replaceChildren());
@@ -85,14 +86,12 @@ function rotation() {
     show.setAttribute('aria-pressed', 'true');
   }}, 'Generate');
   const gone = el('input', {autocomplete: 'off', spellcheck: 'false', placeholder: 'node-3, node-4'});
-  const start = el('button', {class: 'primary'}, 'Rotate\u2026');
-  return el('form', {submit: async (event) => {
+  const start = el('button', {class: 'primary', 'data-operation': 'rotation'}, 'Rotate\u2026');
+  return el('form', {submit: (event) => {
     event.preventDefault();
     const text = 'All members will install this key, encrypt with it, and remove the old ones. A member that starts with an old key is then locked out. Have you saved the new key?';
-    if (!rotating && await confirmed({title: 'Rotate the key of the whole cluster?', text, action: 'Rotate', danger: true})) {
-      await rotate({key: key.value, ...(gone.value.trim() && {gone: gone.value.trim()})}, start);
-      key.value = '';
-    }
+    operate({id: 'rotation', activity: 'Rotating the key', question: {title: 'Rotate the key of the whole cluster?', text, action: 'Rotate', danger: true},
+      send: () => rotate({key: key.value, ...(gone.value.trim() && {gone: gone.value.trim()})}).finally(() => key.value = '')});
   }}, el('label', {}, 'New key, in Base64', key), el('label', {}, 'Failed members that are gone for good (optional)', gone),
   el('div', {class: 'buttons'}, generate, show, start),
   el('p', {class: 'quiet', id: 'key-help'}, 'Save the key first. After the rotation, it must replace the old key in membership.encryption.keys before any member starts.'));
@@ -100,21 +99,17 @@ function rotation() {
 
 const PHASES = {INSTALL: 'Install', VERIFY_INSTALLED: 'Check that all have it', USE: 'Encrypt with it', VERIFY_USED: 'Check that all use it', REMOVE: 'Remove the old keys'};
 
-async function rotate(request, start) {
-  rotating = true;
-  start.ariaDisabled = true;
+async function rotate(request) {
   steps([], 'INSTALL');
-  try {
-    const result = await post('clusterkeys', '/rotate', request, ROTATION_MILLIS);
-    steps(result.steps, result.complete ? null : result.phase, result.problem, result.because);
-    notice(result.complete ? 'The key was rotated.' : `The rotation stopped: ${result.problem}`, !result.complete);
-  } catch (error) {
+  const result = await post('clusterkeys', '/rotate', request, ROTATION_MILLIS).finally(() => {
     parts.steps.replaceChildren();
-    notice(error.message, true);
+    keysFeed.refresh();
+  });
+  steps(result.steps, result.complete ? null : result.phase, result.problem, result.because);
+  if (!result.complete) {
+    throw new Error(`The rotation stopped: ${result.problem}`);
   }
-  rotating = false;
-  start.ariaDisabled = false;
-  keysFeed.refresh();
+  return 'The key was rotated.';
 }
 
 function steps(done, current, problem, because = []) {
@@ -130,7 +125,7 @@ function steps(done, current, problem, because = []) {
 export function update() {
   showKeys(keysFeed.value);
   showProblems(keysFeed.value);
-  const events = store.events.filter((event) => event.kind === 'key').slice(-10).reverse();
+  const events = eventHistory.events.filter((event) => event.kind === 'key').slice(-10).reverse();
   list(parts.events, eventItems(events));
   parts.events.parentNode && (parts.events.parentNode.hidden = events.length === 0);
 }

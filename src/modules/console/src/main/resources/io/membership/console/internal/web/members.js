@@ -1,8 +1,10 @@
 import {can, get, hasHistory, remove, speaksSerf} from './api.js';
-import {badge, confirmed, consoleLink, dateTime, duration, el, list, memberLink, milliseconds, notice, pager, searchField} from './dom.js';
+import {address, badge, consoleLink, count, dateTime, duration, el, list, memberLink, milliseconds, pager, readable, searchField, setText} from './dom.js';
 import {focusOn} from './focus.js';
 import {Feed, memberTime} from './freshness.js';
 import {consoleOf, describeArrival, watchingSince} from './health.js';
+import {eventHistory, historyProblem, isHistoryUnavailable} from './history.js';
+import {operate} from './operations.js';
 import {choice, memberHref, parameter, route, setParameter} from './route.js';
 import {condition, servicesFeed} from './services.js';
 import {isMessage, natural, refreshSoon, store} from './store.js';
@@ -70,11 +72,22 @@ export function tagPairs(member) {
   return tagsOf(member).map(([name, value]) => el('span', {class: 'pair'}, el('span', {class: 'key'}, `${name}=`), value));
 }
 
-/** Tags must match exactly, and each other word must occur in the name, the address or a tag. A name may itself look like a tag. */
+/** Tags must match exactly, and each other word must be the status or occur in the name, the address or a tag. A name may itself look like a tag. */
 function search(text) {
-  const {tags, words} = parseTags(text);
-  const contains = (member, word) => [member.name, member.address, ...tagsOf(member).flat()].some((it) => it.toLowerCase().includes(word.toLowerCase()));
-  return store.members.filter((member) => member.name === text.trim() || (hasTags(member, tags) && words.every((word) => contains(member, word))));
+  const {tags, words} = parseTags(text, store.members);
+  const contains = (member, word) => member.status === word
+    || [member.name, member.address, ...tagsOf(member).flat()].some((it) => readable(it).toLowerCase().includes(word));
+  return store.members.filter((member) => member.name === text.trim()
+    || (hasTags(member, tags) && words.every((word) => contains(member, readable(word).toLowerCase()))));
+}
+
+function explainNoMatch(text, found) {
+  if (found.length > 0) {
+    return `The filter hides ${count(found.length, 'member')} with another status.`;
+  }
+  const unknown = parseTags(text, store.members).tags.find((tag) => !store.members.some((member) => hasTags(member, [tag])));
+  return unknown ? `No member has the tag ${formatTag(unknown)}. A tag must match exactly; leave out its name to search for part of a value.`
+    : 'Each word must be a status, or part of a name, an address or a tag.';
 }
 
 function sorted(members, {column, up}) {
@@ -99,7 +112,7 @@ export function update() {
 
 /** Moves the focus into details that have opened, and back to the member's row when they have closed. */
 function followDetail(before) {
-  const link = [...parts.body.querySelectorAll('a.name')].find(({textContent}) => textContent === before);
+  const link = [...parts.body.querySelectorAll('a.name')].find(({textContent}) => textContent === readable(before ?? ''));
   focusOn(shown ? parts.detail : link ?? parts.search.node, {preventScroll: false});
 }
 
@@ -113,7 +126,7 @@ function showList() {
   showOrder(order());
   list(parts.body, page.map(row));
   parts.empty.hidden = members.length > 0 || !store.cluster;
-  parts.empty.textContent = 'No member matches.';
+  setText(parts.empty, parts.empty.hidden ? '' : `No member matches. ${explainNoMatch(parameter('q'), found)}`);
   const known = new Set(page.flatMap((member) => tagsOf(member).map(formatTag)));
   list(parts.known, [...known].sort().slice(0, 50).map((tag) => ({key: tag, version: '', render: () => el('option', {value: tag})})));
 }
@@ -126,25 +139,36 @@ function showOrder({column, up}) {
 }
 
 function showCounts(found, chosen) {
-  const count = (state) => found.filter((member) => state === 'all' || member.status === state).length;
-  const states = ['all', ...STATES.filter((state) => state === 'alive' || state === chosen || count(state) > 0)];
-  list(parts.counts, states.map((state) => ({key: state, version: `${count(state)} ${chosen === state}`,
+  const number = (state) => found.filter((member) => state === 'all' || member.status === state).length;
+  const states = ['all', ...STATES.filter((state) => state === 'alive' || state === chosen || number(state) > 0)];
+  list(parts.counts, states.map((state) => ({key: state, version: `${number(state)} ${chosen === state}`,
     render: () => el('button', {type: 'button', class: `chip ${state}`, 'aria-pressed': String(chosen === state),
-      click: () => setParameter('status', state === 'all' ? '' : state)}, el('b', {}, count(state)), ` ${state}`)})));
+      click: () => setParameter('status', state === 'all' ? '' : state)}, el('b', {}, number(state)), ` ${state}`)})));
+}
+
+/**
+ * Returns when a member's status changed, as [text, note]. Its time may only be when this member first saw it, which the page
+ * cannot tell without the history.
+ */
+function describeChange(member) {
+  const age = `${duration(memberTime() - Date.parse(member.since))} ago`;
+  if (member.status !== 'alive' || member.isSelf) {
+    return [age, member.reapAt && `forgotten in ${duration(Date.parse(member.reapAt) - memberTime(), Math.round)}`];
+  }
+  return store.unchanged.has(member.name) ? ['first seen', age] : [age, (!hasHistory() || isHistoryUnavailable()) && 'or earlier'];
 }
 
 function row(member) {
-  const since = `${duration(memberTime() - Date.parse(member.since))} ago`;
+  const [since, note] = describeChange(member);
   const url = consoleOf(member);
-  const left = member.reapAt ? `forgotten in ${duration(Date.parse(member.reapAt) - memberTime(), Math.round)}` : '';
   const open = member.name === shown;
-  return {key: member.name, version: JSON.stringify([member.status, since, left, member.rttMillis?.toFixed(1), member.address, member.tags, open, url, memberHref(null)]),
+  return {key: member.name, version: JSON.stringify([member.status, since, note, member.rttMillis?.toFixed(1), member.address, member.tags, open, url, memberHref(null)]),
     render: () => el('tr', {class: open ? 'open' : ''},
       el('th', {scope: 'row', class: 'name'}, memberLink(member.name), member.isSelf && el('span', {class: 'tag'}, 'this member')),
       el('td', {class: 'state'}, badge(member.status)),
-      el('td', {class: 'since'}, since, left && el('span', {class: 'note'}, left)),
+      el('td', {class: 'since'}, since, note && el('span', {class: 'note'}, note)),
       speaksSerf() && el('td', {class: 'rtt'}, milliseconds(member.rttMillis)),
-      el('td', {class: 'address'}, member.address),
+      el('td', {class: 'address'}, address(member.address)),
       speaksSerf() && el('td', {class: 'tags'}, tagPairs(member)),
       speaksSerf() && el('td', {class: 'link'}, url && consoleLink(url, member.name)))};
 }
@@ -156,20 +180,20 @@ function showDetail() {
   if (!shown) {
     return;
   }
-  const events = store.events.filter((event) => event.member === shown && !isMessage(event)).slice(-12).reverse();
+  const events = eventHistory.events.filter((event) => event.member === shown && !isMessage(event)).slice(-12).reverse();
   const protocol = detailFeed.value?.protocol;
   const own = (servicesFeed.value?.catalog?.services ?? []).flatMap((service) => service.instances.filter((instance) => instance.member === shown)
     .map((instance) => ({...instance, name: service.name})));
   list(parts.detail, [
     {key: 'head', version: memberHref(shown) + member?.status, render: () => el('header', {}, el('h2', {class: 'name'}, shown),
       member && badge(member.status), el('a', {href: memberHref(null), class: 'close', 'aria-label': 'Close'}, '\u00d7'))},
-    {key: 'facts', version: JSON.stringify([member, protocol, member && consoleOf(member), store.cluster?.self]), render: () => facts(member, protocol)},
+    {key: 'facts', version: JSON.stringify([member, protocol, member && consoleOf(member), store.cluster?.self, store.unchanged.has(shown)]), render: () => facts(member, protocol)},
     {key: 'services', version: JSON.stringify(own), render: () => el('section', {hidden: own.length === 0}, el('h3', {}, 'Services'),
       el('ul', {class: 'plain'}, own.map((service) => el('li', {}, el('span', {class: 'name'}, service.name), ' ', condition(service), ' ',
-        el('span', {class: 'address'}, `${service.address}:${service.port}`)))))},
-    {key: 'events', version: JSON.stringify([events, watchingSince()]), render: () => el('section', {hidden: !hasHistory()}, el('h3', {}, 'Recent events'),
-      events.length ? el('ol', {class: 'events'}, eventItems(events, false).map(({render}) => render()))
-        : el('p', {class: 'quiet'}, `No events recorded for this member since ${watchingSince()}.`))},
+        address(`${service.address}:${service.port}`)))))},
+    {key: 'events', version: JSON.stringify([events, watchingSince(), historyProblem()]), render: () => el('section', {hidden: !hasHistory()}, el('h3', {}, 'Recent events'),
+      el('p', {class: 'quiet'}, historyProblem() ?? (events.length === 0 && `No events recorded for this member since ${watchingSince()}.`)),
+      events.length > 0 && el('ol', {class: 'events'}, eventItems(events, false).map(({render}) => render())))},
     {key: 'actions', version: shown + member?.status, render: () => actions(member)},
   ]);
 }
@@ -179,7 +203,7 @@ function facts(member, protocol) {
     return el('p', {class: 'quiet'}, store.cluster ? `${store.cluster.self.name} knows no member with this name. It may have been removed, or have gone before ${watchingSince()}.` : '');
   }
   const self = member.isSelf ? store.cluster.self : null;
-  const rows = [['Address', member.address], [`${member.status} since`, dateTime(member.since)],
+  const rows = [['Address', address(member.address)], [store.unchanged.has(member.name) ? 'First seen' : `${member.status} since`, dateTime(member.since)],
     ['Round trip', milliseconds(member.rttMillis)], ['Health score', self && `${self.healthScore}${self.healthScore ? '' : ' (healthy)'}`],
     ['Arrival', self && describeArrival(self.arrival)],
     ['Forgotten at', member.reapAt && dateTime(member.reapAt)], ['Incarnation', protocol?.incarnation],
@@ -193,20 +217,13 @@ function facts(member, protocol) {
 function actions(member) {
   const removable = ['failed', 'left'].includes(member?.status) && !member.isSelf && can('cluster', 'DELETE');
   return el('div', {class: 'buttons', hidden: !removable},
-    removable && el('button', {type: 'button', class: 'danger', click: () => removeMember(member.name)}, speaksSerf() ? 'Remove from the cluster' : 'Remove from this list'));
+    removable && el('button', {type: 'button', class: 'danger', 'data-operation': `remove ${member.name}`, click: () => removeMember(member.name)}, speaksSerf() ? 'Remove from the cluster' : 'Remove from this list'));
 }
 
-async function removeMember(name) {
+function removeMember(name) {
   const text = `${speaksSerf() ? 'All members' : 'This member'} will remove ${name} and stop trying to reach it. If it still runs, it can join again.`;
-  if (await confirmed({title: 'Remove this member?', text, action: 'Remove', danger: true})) {
-    try {
-      await remove('cluster', '', {name});
-      notice(`${name} was removed.`);
-    } catch (error) {
-      notice(error.message, true);
-    }
-    refreshSoon();
-  }
+  operate({id: `remove ${name}`, activity: `Removing ${name}`, question: {title: 'Remove this member?', text, action: 'Remove', danger: true},
+    send: () => remove('cluster', '', {name}).then(() => `${name} was removed.`).finally(refreshSoon)});
 }
 
 // Escape belongs to an open dialog, and to a search field that it can clear.

@@ -1,6 +1,8 @@
 import {can, notPermitted, post} from './api.js';
-import {clock, confirmed, count, el, list, memberLink, notice, pager, setText} from './dom.js';
+import {clock, count, el, list, memberLink, pager, setText} from './dom.js';
 import {changed, memberTime, onRestart} from './freshness.js';
+import {eventHistory, historyProblem} from './history.js';
+import {operate} from './operations.js';
 import {isPresent, natural, store} from './store.js';
 import {formatTag, hasTags, parseTags, queryTagsProblem, requestTags} from './tags.js';
 import {eventItems} from './timeline.js';
@@ -22,12 +24,12 @@ onRestart(() => question = null);
 
 export function show(root) {
   parts = {answers: el('ul', {class: 'answers'}), progress: el('p', {class: 'quiet', role: 'status'}), events: el('ol', {class: 'events'}),
-    none: el('p', {class: 'empty'}, 'No events yet.'), pages: pager()};
+    none: el('p', {class: 'empty'}), pages: pager()};
   root.append(el('div', {class: 'pair-of-cards'},
     el('section', {class: 'card form'}, el('h3', {}, 'Send a query'), can('cluster', 'POST') ? queryForm() : closed(),
       parts.progress, parts.pages.node, parts.answers),
     el('section', {class: 'card form'}, el('h3', {}, 'Publish an event'), can('cluster', 'POST') ? eventForm() : closed(),
-      parts.events, parts.none)));
+      parts.none, parts.events)));
 }
 
 function closed() {
@@ -46,18 +48,17 @@ function field(form, name, label, attributes = {}, problemOf = () => '') {
 }
 
 function queryForm() {
-  return el('form', {submit: async (event) => {
+  return el('form', {submit: (event) => {
     event.preventDefault();
     const {payload, timeout} = written.query;
     const name = written.query.name.trim();
-    const {tags} = parseTags(written.query.tags);
-    if (await confirmed({title: `Ask \u201c${name}\u201d?`, text: describeReceivers(tags), action: 'Ask'})) {
-      ask({name, payload, timeout: `${timeout}s`, ack: true, ...(tags.length > 0 && {tags: requestTags(tags)})}, tags);
-    }
+    const {tags} = parseTags(written.query.tags, store.members);
+    operate({id: 'query', activity: `Asking ${name}`, question: {title: `Ask \u201c${name}\u201d?`, text: describeReceivers(tags), action: 'Ask'},
+      send: () => ask({name, payload, timeout: `${Number(timeout)}s`, ack: true, ...(tags.length > 0 && {tags: requestTags(tags)})}, tags)});
   }}, field('query', 'name', 'Name', {...NAME, placeholder: 'load'}), field('query', 'payload', 'Payload'),
   field('query', 'tags', 'Only members with', {placeholder: 'zone=eu-1'}, (text) => queryTagsProblem(text, store.members)),
   field('query', 'timeout', 'Seconds to wait', {type: 'number', min: '1', max: '60', required: true}),
-  el('div', {class: 'buttons'}, el('button', {class: 'primary'}, 'Ask\u2026')));
+  el('div', {class: 'buttons'}, el('button', {class: 'primary', 'data-operation': 'query'}, 'Ask\u2026')));
 }
 
 function describeReceivers(tags) {
@@ -69,20 +70,15 @@ function describeReceivers(tags) {
 }
 
 function eventForm() {
-  return el('form', {submit: async (event) => {
+  return el('form', {submit: (event) => {
     event.preventDefault();
     const {payload} = written.event;
     const name = written.event.name.trim();
-    if (await confirmed({title: `Publish \u201c${name}\u201d?`, text: 'All members receive this event, and may act on it.', action: 'Publish'})) {
-      try {
-        await post('cluster', '/events', {name, payload});
-        notice(`${name} was published.`);
-      } catch (error) {
-        notice(error.message, true);
-      }
-    }
+    operate({id: 'event', activity: `Publishing ${name}`,
+      question: {title: `Publish \u201c${name}\u201d?`, text: 'All members receive this event, and may act on it.', action: 'Publish'},
+      send: () => post('cluster', '/events', {name, payload}).then(() => `${name} was published.`)});
   }}, field('event', 'name', 'Name', {...NAME, placeholder: 'deploy'}), field('event', 'payload', 'Payload'),
-  el('div', {class: 'buttons'}, el('button', {class: 'primary'}, 'Publish\u2026')));
+  el('div', {class: 'buttons'}, el('button', {class: 'primary', 'data-operation': 'event'}, 'Publish\u2026')));
 }
 
 /** A failed member is expected too, because it may only be frozen or cut off. */
@@ -95,9 +91,10 @@ async function ask(query, tags) {
     Object.assign(own, await post('cluster', '/queries', query, QUERY_MILLIS));
   } catch (error) {
     own.problem = error.message;
+    throw error;
+  } finally {
+    own.open = false;
   }
-  own.open = false;
-  changed();
 }
 
 /** Returns the members that did not even acknowledge a query that has ended. */
@@ -131,7 +128,8 @@ function showAnswers() {
 
 export function update() {
   showAnswers();
-  const events = store.events.filter((event) => event.kind === 'event').slice(-SHOWN).reverse();
-  parts.none.hidden = events.length > 0;
+  const events = eventHistory.events.filter((event) => event.kind === 'event').slice(-SHOWN).reverse();
+  parts.none.hidden = events.length > 0 && !historyProblem();
+  setText(parts.none, historyProblem() ?? 'No events yet.');
   list(parts.events, eventItems(events));
 }

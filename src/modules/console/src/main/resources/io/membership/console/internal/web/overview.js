@@ -1,8 +1,9 @@
 import {speaksSerf} from './api.js';
 import {chart} from './chart.js';
 import {finding} from './diagnosis.js';
-import {badge, clock, consoleLink, count, el, list, memberLink, PAGE} from './dom.js';
+import {address, badge, clock, consoleLink, count, el, list, memberLink, PAGE} from './dom.js';
 import {consoleOf, health, losesMessages, viewsThat, watchingSince} from './health.js';
+import {eventHistory, historyProblem, isHistoryUnavailable} from './history.js';
 import {tagPairs, worstFirst} from './members.js';
 import {diagnosisFeed, isMessage, overviewFeed, store} from './store.js';
 import {eventItems} from './timeline.js';
@@ -39,10 +40,10 @@ export function update() {
   list(parts.panels, known ? [
     found.length > 0 && item(findings, found),
     deviating.length > 0 && item(deviations, deviating.slice(0, PAGE), deviating.length, overviewFeed.value.agreement.members),
-    item(memberList, [...store.members].sort(worstFirst).slice(0, PAGE).map(({name, status, address, tags, isSelf}) => ({name, status, address, tags, isSelf})),
+    item(memberList, [...store.members].sort(worstFirst).slice(0, PAGE).map(summarize),
       store.members.length),
     overviewFeed.value?.counts?.length > 1 && item(trend),
-    events.length > 0 && item(changes, events),
+    (events.length > 0 || isHistoryUnavailable()) && item(changes, events, historyProblem()),
     jobs.length > 0 && item(owners, jobs),
     maps.length > 0 && item(replicatedMaps, maps),
     channels.length > 0 && item(stateChannels, channels.map(({name, caughtUp}) => ({name, caughtUp}))),
@@ -72,7 +73,8 @@ function members() {
 function quorum() {
   const {state, answering, required} = store.cluster.quorum;
   const [level, value] = {present: ['plain', 'Present'], lost: ['critical', 'Lost']}[state] ?? ['warning', 'Forming'];
-  return {label: 'Quorum', level, value, note: `${answering} reachable, ${required} required`};
+  const note = state === 'lost' && answering >= required ? 'This member was paused, lost contact, or left the cluster' : `${answering} reachable, ${required} required`;
+  return {label: 'Quorum', level, value, note};
 }
 
 function agreement() {
@@ -117,10 +119,14 @@ function findings(found) {
   return panel('Findings', el('a', {href: '#diagnosis'}, 'Diagnosis'), found.map((it) => el('div', {class: 'found'}, finding(it))), true);
 }
 
+function summarize(member) {
+  return {name: member.name, status: member.status, address: member.address, tags: member.tags, isSelf: member.isSelf};
+}
+
 function memberList(sorted, total) {
   return panel('Members', el('a', {href: '#members'}, 'Details'), rows('Members', ['Name', 'Status', 'Address', ...(speaksSerf() ? ['Tags'] : [])],
     sorted.map((member) => [el('span', {}, memberLink(member.name), member.isSelf && el('span', {class: 'tag'}, 'this member')), badge(member.status),
-      el('span', {class: 'address'}, member.address), ...(speaksSerf() ? [el('span', {class: 'tags'}, tagPairs(member))] : [])]), total), true);
+      address(member.address), ...(speaksSerf() ? [el('span', {class: 'tags'}, tagPairs(member))] : [])]), total), true);
 }
 
 function deviations(views, total, expected) {
@@ -142,13 +148,14 @@ function trend() {
 /** Returns the latest changes, with one event of each repetitive kind, so that a failure stays in sight. */
 function recent() {
   const seen = new Set();
-  return store.events.filter((event) => !isMessage(event)).reverse()
+  return eventHistory.events.filter((event) => !isMessage(event) && event.kind !== 'discovered').reverse()
     .filter(({kind}) => !REPETITIVE.includes(kind) || (!seen.has(kind) && seen.add(kind))).slice(0, CHANGES)
     .map((event) => event.member ? {...event, text: null} : event);
 }
 
-function changes(events) {
-  return panel('Recent changes', el('a', {href: '#timeline'}, 'Timeline'), el('ol', {class: 'events'}, eventItems(events).map(({render}) => render())));
+function changes(events, problem) {
+  return panel('Recent changes', el('a', {href: '#timeline'}, 'Timeline'),
+    [problem && el('p', {class: 'empty'}, problem), el('ol', {class: 'events'}, eventItems(events).map(({render}) => render()))]);
 }
 
 function owners(jobs) {

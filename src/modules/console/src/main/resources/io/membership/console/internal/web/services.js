@@ -1,6 +1,8 @@
+import {pinned} from './affinity.js';
 import {can, get, post} from './api.js';
-import {badge, confirmed, el, list, memberLink, notice, pager} from './dom.js';
+import {address, badge, el, list, memberLink, pager} from './dom.js';
 import {Feed} from './freshness.js';
+import {operate} from './operations.js';
 import {route} from './route.js';
 import {paced, store} from './store.js';
 
@@ -54,7 +56,7 @@ function failingFirst(one, other) {
 
 /** The local instances are on the first page, because only they can be changed here. Failing instances come next. */
 function draw(services) {
-  const self = store.cluster?.self.name;
+  const self = pinned.name;
   const page = new Set(parts.pages.page(services.flatMap(({instances}) => instances)
     .sort((one, other) => (other.member === self) - (one.member === self) || failingFirst(one, other))));
   list(parts.services, services.flatMap((service) => {
@@ -84,7 +86,7 @@ export function condition(instance) {
 
 /** Returns whether a local instance is held back by a maintenance of the 'member' or of the 'service'. Its reason does not tell. */
 function scopeOf({member, id}) {
-  const checks = member === store.cluster?.self.name ? servicesFeed.value.local?.services.find((service) => service.id === id)?.checks : null;
+  const checks = member === pinned.name ? servicesFeed.value.local?.services.find((service) => service.id === id)?.checks : null;
   const has = (name) => checks?.some((check) => check.id === name);
   return has('_node_maintenance') ? 'member' : has(`_service_maintenance:${id}`) ? 'service' : null;
 }
@@ -96,42 +98,37 @@ function reasonOf(instance) {
 }
 
 function row(instance) {
-  const own = instance.member === store.cluster?.self.name;
+  const own = instance.member === pinned.name;
   const scope = scopeOf(instance);
   const reason = reasonOf(instance);
+  const control = {type: 'button', 'data-focus': instance.id, 'data-operation': MAINTENANCE};
   return el('tr', {}, el('th', {scope: 'row', class: 'name'}, memberLink(instance.member), own && el('span', {class: 'tag'}, 'this member')),
     el('td', {}, condition(instance), instance.stale && el('span', {class: 'tag'}, 'last known'),
       reason && el('span', {class: 'note'}, reason)),
-    el('td', {class: 'address'}, `${instance.address}:${instance.port}`),
+    el('td', {class: 'address'}, address(`${instance.address}:${instance.port}`)),
     el('td', {}, instance.tags.join(', ')),
     el('td', {class: 'actions'}, own && can('clusterservices', 'POST') && (scope
-      ? el('button', {type: 'button', 'data-focus': instance.id, click: () => end(scope === 'service' ? instance.id : undefined)}, scope === 'service' ? 'End maintenance' : 'End member maintenance')
-      : el('button', {type: 'button', 'data-focus': instance.id, click: () => begin(instance)}, 'Maintenance\u2026'))));
+      ? el('button', {...control, click: () => end(scope === 'service' ? instance.id : undefined)}, scope === 'service' ? 'End maintenance' : 'End member maintenance')
+      : el('button', {...control, click: () => begin(instance)}, 'Maintenance\u2026'))));
 }
 
 /** Each member takes only its own services out of rotation. */
-async function begin({id}) {
-  const text = `Other members will stop calling ${id} on this member until you end the maintenance.`;
-  const reason = await confirmed({title: 'Begin a maintenance?', text, action: 'Begin', field: 'Reason, which all members see'});
-  if (reason) {
-    await change(() => post('clusterservices', '', {maintenance: true, id, reason}), `${id} is in maintenance.`);
-  }
+function begin({id}) {
+  const {name} = pinned;
+  const text = `Other members will stop calling ${id} on ${name} until you end the maintenance.`;
+  operate({id: MAINTENANCE, activity: `Beginning the maintenance of ${id} on ${name}`,
+    question: {title: 'Begin a maintenance?', text, action: 'Begin', field: 'Reason, which all members see'},
+    send: (reason) => change({maintenance: true, id, reason}, `${id} on ${name} is in maintenance.`)});
 }
 
 /** Ends the maintenance of a service, or without an ID that of the whole member. */
-async function end(id) {
-  const text = id ? `Other members may call ${id} on this member again.` : 'Other members may call the services of this member again, except those with a separate maintenance.';
-  if (await confirmed({title: 'End the maintenance?', text, action: 'End maintenance'})) {
-    await change(() => post('clusterservices', '', {maintenance: false, id}), `The maintenance of ${id ?? 'this member'} has ended.`);
-  }
+function end(id) {
+  const subject = id ? `${id} on ${pinned.name}` : pinned.name;
+  const text = id ? `Other members may call ${subject} again.` : `Other members may call the services of ${subject} again, except those with a separate maintenance.`;
+  operate({id: MAINTENANCE, activity: `Ending the maintenance of ${subject}`, question: {title: 'End the maintenance?', text, action: 'End maintenance'},
+    send: () => change({maintenance: false, id}, `The maintenance of ${subject} has ended.`)});
 }
 
-async function change(operation, done) {
-  try {
-    await operation();
-    notice(done);
-  } catch (error) {
-    notice(error.message, true);
-  }
-  servicesFeed.refresh();
+function change(request, success) {
+  return post('clusterservices', '', request).then(() => success).finally(() => servicesFeed.refresh());
 }

@@ -1,32 +1,28 @@
-// Client-side cluster state. Server-sent events update it immediately. The member list is reloaded after changes, less often the longer it is.
+// Client-side cluster state. The events of the history update it immediately. The member list is reloaded after changes, less often the longer it is.
 
-import {can, get, hasHistory, history, overview} from './api.js';
+import {can, get, overview} from './api.js';
 import {changed, Feed, onRestart} from './freshness.js';
+import {isLive, onEvent} from './history.js';
 
-/** Events of each kind, as on the server, so that frequent ones cannot evict rare ones. */
-const KEPT = 1000;
 const SLOW_MILLIS = 5000;
 const FAST_MILLIS = 2000;
 const SOON_MILLIS = 200;
-const RECONNECT_MILLIS = 5000;
 const SURVEY_MILLIS = 15000;
 
 /** Milliseconds per member between two requests or drawings. The work grows with the cluster, so its share of the time stays the same. */
 export const PACE = {drawing: 0.1, summary: 1, list: 6, unchanged: 60};
 
 /** The status of a member after each kind of event. */
-const STATUS_AFTER = {joined: 'alive', recovered: 'alive', suspected: 'suspect', leaving: 'leaving', left: 'left', removed: 'left', failed: 'failed'};
+const STATUS_AFTER = {discovered: 'alive', joined: 'alive', recovered: 'alive', suspected: 'suspect', leaving: 'leaving', left: 'left', removed: 'left', failed: 'failed'};
 
-/** The members are sorted by name. */
-export const store = {cluster: null, members: [], events: [], live: false, consoles: new Map(), lossAt: 0, kinds: new Map()};
+/** The members are sorted by name. Unchanged are the names of those whose status is still that of their discovery. */
+export const store = {cluster: null, members: [], consoles: new Map(), lossAt: 0, unchanged: new Set()};
 
 export const natural = new Intl.Collator('en', {numeric: true});
 
 const byNaturalName = (one, other) => natural.compare(one.name, other.name);
 let byName = new Map();
 let shown = true;
-let source = null;
-let reconnection = 0;
 
 /** The time of the latest change in the loaded list, by the server's clock. Older events are history. */
 let newest = 0;
@@ -57,7 +53,7 @@ export function survey(endpoint, {wanted = () => true, hurried = () => false} = 
     isDue: (waited) => waited >= paced(hurried() ? FAST_MILLIS : changedAt > begunAt ? SLOW_MILLIS : SURVEY_MILLIS),
     load: () => {
       begunAt = Date.now();
-      return get(endpoint);
+      return get(endpoint, '', {}, SURVEY_MILLIS / 2);
     }});
 }
 
@@ -104,7 +100,7 @@ function showSoon() {
 }
 
 function isListDue() {
-  const millis = !store.live ? pollingMillis() : outdated ? paced(SOON_MILLIS) : paced(SLOW_MILLIS, PACE.unchanged);
+  const millis = !isLive() ? pollingMillis() : outdated ? paced(SOON_MILLIS) : paced(SLOW_MILLIS, PACE.unchanged);
   return urgent || Math.abs(Date.now() - listedAt) >= millis;
 }
 
@@ -146,55 +142,22 @@ function apply({kind, member: name, time, text}) {
   }
 }
 
-/** All tabs share six HTTP/1.1 connections to a server, so a hidden page closes its stream. A new stream replays the history. */
-function listen() {
-  clearTimeout(reconnection);
-  source?.close();
-  store.live = false;
-  if (!hasHistory() || document.hidden) {
-    return;
+onEvent((event) => {
+  if (STATUS_AFTER[event.kind]) {
+    store.unchanged[event.kind === 'discovered' ? 'add' : 'delete'](event.member);
   }
-  source = history();
-  source.addEventListener('open', () => {
-    store.live = true;
+  if (!isMessage(event)) {
     outdated = true;
-    changed();
-  });
-  source.addEventListener('message', ({data}) => {
-    const event = JSON.parse(data);
-    if (store.events.length && event.id <= store.events[store.events.length - 1].id) {
-      return;
+    changedAt = Date.now();
+    if (clusterFeed.loading) {
+      meanwhile.push(event);
     }
-    store.events.push(event);
-    const kept = store.kinds.get(event.kind) ?? 0;
-    if (kept < KEPT) {
-      store.kinds.set(event.kind, kept + 1);
-    } else {
-      store.events.splice(store.events.findIndex(({kind}) => kind === event.kind), 1);
-    }
-    if (!isMessage(event)) {
-      outdated = true;
-      changedAt = Date.now();
-      if (clusterFeed.loading) {
-        meanwhile.push(event);
-      }
-      apply(event);
-    }
-    showSoon();
-  });
-  source.addEventListener('error', () => {
-    store.live = false;
-    // The browser reconnects automatically unless the server rejected the request.
-    if (source.readyState === EventSource.CLOSED) {
-      reconnection = setTimeout(listen, RECONNECT_MILLIS);
-    }
-  });
-}
-
+    apply(event);
+  }
+  showSoon();
+});
 onRestart(() => {
-  Object.assign(store, {cluster: null, members: [], events: [], consoles: new Map(), lossAt: 0, kinds: new Map()});
+  Object.assign(store, {cluster: null, members: [], consoles: new Map(), lossAt: 0, unchanged: new Set()});
   byName = new Map();
   urgent = true;
-  listen();
 });
-document.addEventListener('visibilitychange', listen);

@@ -1,7 +1,7 @@
-import {clock, el, list, memberLink, searchField} from './dom.js';
+import {address, clock, el, list, memberLink, readable, searchField, setText, today} from './dom.js';
 import {watchingSince} from './health.js';
+import {eventHistory, historyProblem} from './history.js';
 import {choice, parameter, setParameter} from './route.js';
-import {store} from './store.js';
 
 export const title = 'Timeline';
 export const needs = ['cluster'];
@@ -11,6 +11,7 @@ const SHOWN = 200;
 
 /** Each kind of event: its icon, its group, and its description. */
 const KINDS = {
+  discovered: ['info', 'member events', 'was first seen'],
   joined: ['alive', 'member events', 'joined'],
   updated: ['info', 'member events', 'changed its tags, address or status'],
   leaving: ['info', 'member events', 'began to shut down'],
@@ -30,6 +31,7 @@ const KINDS = {
 };
 const GROUPS = ['all', 'member events', 'suspicion events', 'messages', 'cluster events'];
 const SELF_EXPLAINING = ['key', 'stalled'];
+const WITH_ADDRESS = ['member events', 'suspicion events'];
 
 let parts = null;
 
@@ -45,11 +47,11 @@ function describe(event, named = true) {
 const searchTexts = new WeakMap();
 
 /** Returns what the list shows of an event, and its kind. */
-function searchText(event) {
-  if (!searchTexts.has(event)) {
-    searchTexts.set(event, [clock(event.time), event.name ?? event.member, describe(event), event.text, event.kind].join(' ').toLowerCase());
+function searchText(event, day) {
+  if (searchTexts.get(event)?.day !== day) {
+    searchTexts.set(event, {day, text: readable([clock(event.time), event.name ?? event.member, describe(event), event.text, event.kind].join(' ')).toLowerCase()});
   }
-  return searchTexts.get(event);
+  return searchTexts.get(event).text;
 }
 
 /** Creates the items of a list of events. */
@@ -60,20 +62,22 @@ export function eventItems(events, named = true) {
     const text = describe(event, named);
     return el('li', {}, el('time', {datetime: event.time}, clock(event.time)), el('span', {class: `mark ${mark}`, 'aria-hidden': 'true'}),
       el('span', {class: 'what'}, subject, ' ', named || event.name ? text : text.charAt(0).toUpperCase() + text.slice(1),
-        event.text && !SELF_EXPLAINING.includes(event.kind) && el('span', {class: 'text'}, event.text)));
+        event.text && !SELF_EXPLAINING.includes(event.kind) && el('span', {class: 'text'}, WITH_ADDRESS.includes(group(event)) ? address(event.text) : event.text)));
   }}));
 }
 
 export function show(root) {
   parts = {search: searchField({'aria-label': 'Search events', placeholder: 'Member, event or text'}),
-    groups: el('div', {class: 'chips', role: 'group', 'aria-label': 'Filter by kind'}), events: el('ol', {class: 'events'}), rest: el('p', {class: 'empty'})};
-  root.append(el('div', {class: 'toolbar'}, parts.search.node, parts.groups), el('div', {class: 'card'}, parts.events, parts.rest));
+    groups: el('div', {class: 'chips', role: 'group', 'aria-label': 'Filter by kind'}), events: el('ol', {class: 'events'}), rest: el('p', {class: 'empty'}),
+    problem: el('p', {class: 'empty'})};
+  root.append(el('div', {class: 'toolbar'}, parts.search.node, parts.groups), el('div', {class: 'card'}, parts.problem, parts.events, parts.rest));
 }
 
 export function update() {
   const words = parameter('q').toLowerCase().match(/\S+/g) ?? [];
   const chosen = choice('group', GROUPS);
-  const found = store.events.filter((event) => words.every((word) => searchText(event).includes(word)));
+  const day = today();
+  const found = eventHistory.events.filter((event) => words.every((word) => searchText(event, day).includes(word)));
   const inGroup = (name) => found.filter((event) => name === 'all' || group(event) === name);
   parts.search.sync();
   list(parts.groups, GROUPS.map((name) => ({key: name, version: `${inGroup(name).length} ${name === chosen}`,
@@ -81,6 +85,9 @@ export function update() {
       click: () => setParameter('group', name === 'all' ? '' : name)}, el('b', {}, inGroup(name).length), ` ${name}`)})));
   const events = inGroup(chosen).reverse();
   list(parts.events, eventItems(events.slice(0, SHOWN)));
-  parts.rest.textContent = events.length > SHOWN ? `${events.length - SHOWN} older events. Search to see them.`
-    : `${events.length ? '' : 'No events. '}This member has been watching since ${watchingSince()}.`;
+  const problem = historyProblem();
+  const none = events.length || problem ? '' : eventHistory.events.length ? 'No event matches. ' : 'No events. ';
+  parts.problem.hidden = !problem;
+  setText(parts.problem, problem ?? '');
+  setText(parts.rest, events.length > SHOWN ? `${events.length - SHOWN} older events. Search to see them.` : `${none}This member has been watching since ${watchingSince()}.`);
 }

@@ -224,7 +224,7 @@ class ConsolePageTests {
 			page.await("document.querySelector('.actions button') !== null");
 			page.evaluate(clickOn("End") + "document.querySelector('#dialog-yes').click()");
 			page.await("document.querySelector('.notice') !== null");
-			assertThat(this.stub.changes).containsExactly("POST clusterservices null {\"maintenance\":false}");
+			assertThat(this.stub.changes).containsExactly("POST clusterservices member=shop-1 {\"maintenance\":false}");
 		}
 	}
 
@@ -281,14 +281,14 @@ class ConsolePageTests {
 	@Test
 	void aDialogThatOpensRightAfterAnotherCanBeConfirmed() {
 		this.stub.showMembers(3);
-		this.stub.reason = "maintenance: a new kernel";
-		this.stub.check = "_node_maintenance";
-		try (BrowserTab page = browser.open(this.stub.address() + "#services", 1280, 900, "light")) {
-			page.await("document.querySelector('.actions button') !== null");
+		try (BrowserTab page = browser.open(this.stub.address() + "#messages", 1280, 900, "light")) {
+			page.await("document.querySelector('main form') !== null");
+			page.evaluate("document.querySelectorAll('[placeholder=load], [placeholder=deploy]')"
+					+ ".forEach((it) => { it.value = 'a'; it.dispatchEvent(new Event('input')); })");
 			String confirm = "document.querySelector('#dialog-yes').click();";
-			page.evaluate(clickOn("End"));
+			page.evaluate("document.forms[0].requestSubmit()");
 			// the browser has not reported yet that the dialog was closed
-			page.evaluate(confirm + clickOn("End"));
+			page.evaluate(confirm + "document.forms[1].requestSubmit()");
 			page.evaluate(confirm);
 			eventually(() -> assertThat(this.stub.changes).hasSize(2));
 		}

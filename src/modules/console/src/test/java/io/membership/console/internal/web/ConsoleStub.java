@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +26,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.membership.console.internal.actuate.ClusterConsoleEndpoint.ConsoleDescriptor;
 import io.membership.console.internal.actuate.ClusterConsoleEndpoint.EndpointDescriptor;
+import io.membership.console.internal.actuate.ClusterConsoleEndpointWebExtension.EventsDescriptor;
 import io.membership.console.internal.history.ClusterHistory;
 import io.membership.console.internal.history.HistoryStream;
 import io.membership.console.internal.overview.Agreement;
@@ -41,6 +44,8 @@ import io.membership.spring.internal.actuate.ClusterKeysEndpoint.Key;
 import io.membership.spring.internal.actuate.ClusterKeysEndpoint.Keys;
 import io.membership.spring.internal.actuate.MemberDescriptor;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.web.util.UriUtils;
 
 /**
  * Serves the console with answers of any cluster that a test thinks up, in the form of
@@ -61,6 +66,8 @@ final class ConsoleStub implements AutoCloseable {
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
 	private final HttpServer server;
+
+	private final String self;
 
 	volatile ClusterHistory history = new ClusterHistory();
 
@@ -114,11 +121,19 @@ final class ConsoleStub implements AutoCloseable {
 	/** Requests wait for this, as they do for a frozen process. */
 	volatile CompletableFuture<Boolean> running = CompletableFuture.completedFuture(true);
 
+	/** Operations wait for this, after they have taken effect. */
+	volatile CompletableFuture<Boolean> responding = CompletableFuture.completedFuture(true);
+
 	private volatile Instant startedAt = Instant.now();
 
 	private volatile List<MemberDescriptor> members = List.of();
 
 	ConsoleStub() {
+		this(SELF);
+	}
+
+	ConsoleStub(String self) {
+		this.self = self;
 		try {
 			this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		}
@@ -178,13 +193,18 @@ final class ConsoleStub implements AutoCloseable {
 				List.of(distance * Math.cos(angle), distance * Math.sin(angle), 0.0), null);
 	}
 
+	int port() {
+		return this.server.getAddress().getPort();
+	}
+
 	String address() {
-		return "http://127.0.0.1:" + this.server.getAddress().getPort() + BASE + "clusterconsole/";
+		return "http://127.0.0.1:" + port() + BASE + "clusterconsole/";
 	}
 
 	@Override
 	public void close() {
 		this.running.complete(true);
+		this.responding.complete(true);
 		this.server.stop(0);
 		this.threads.shutdownNow();
 	}
@@ -193,13 +213,22 @@ final class ConsoleStub implements AutoCloseable {
 		String path = exchange.getRequestURI().getPath().substring(BASE.length());
 		this.running.join();
 		EndpointDescriptor endpoint = this.endpoints.get(path.split("/")[0]);
+		exchange.getResponseHeaders().set("Membership-Member", UriUtils.encode(this.self, StandardCharsets.UTF_8));
+		exchange.getResponseHeaders().set("Membership-Run", this.startedAt.toString());
+		boolean isStream = EventStreams.MEDIA_TYPE.equals(exchange.getRequestHeaders().getFirst("Accept"));
 		if (endpoint != null && !endpoint.methods().contains(exchange.getRequestMethod())) {
 			exchange.sendResponseHeaders(405, -1);
+			exchange.close();
+		}
+		else if (!isStream && !path.endsWith("/") && !parameter(exchange, "member", this.self).equals(this.self)) {
+			exchange.getResponseHeaders().set("Connection", "close");
+			exchange.sendResponseHeaders(421, -1);
 			exchange.close();
 		}
 		else if (!exchange.getRequestMethod().equals("GET")) {
 			this.changes.add(exchange.getRequestMethod() + " " + path + " " + exchange.getRequestURI().getQuery() + " "
 					+ new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+			this.responding.join();
 			send(exchange, ConsoleFile.of("application/json", "no-store",
 					JsonMapper.shared().writeValueAsBytes(answer(path))));
 		}
@@ -213,8 +242,13 @@ final class ConsoleStub implements AutoCloseable {
 		else if (path.startsWith("clusterconsole/") && path.contains(".")) {
 			send(exchange, this.files.find(path.substring("clusterconsole/".length())));
 		}
-		else if (path.equals("clusterconsole/events")) {
+		else if (isStream) {
 			stream(exchange);
+		}
+		else if (path.equals("clusterconsole/events")) {
+			long after = Long.parseLong(parameter(exchange, "after", "0"));
+			send(exchange, ConsoleFile.of("application/json", "no-store",
+					JsonMapper.shared().writeValueAsBytes(new EventsDescriptor(this.history.entriesAfter(after)))));
 		}
 		else {
 			send(exchange, ConsoleFile.of("application/json", "no-store",
@@ -222,14 +256,23 @@ final class ConsoleStub implements AutoCloseable {
 		}
 	}
 
+	private static String parameter(HttpExchange exchange, String name, String otherwise) {
+		for (String pair : Objects.toString(exchange.getRequestURI().getRawQuery(), "").split("&")) {
+			if (pair.startsWith(name + "=")) {
+				return URLDecoder.decode(pair.substring(name.length() + 1), StandardCharsets.UTF_8);
+			}
+		}
+		return otherwise;
+	}
+
 	private Object answer(String path) {
 		List<MemberDescriptor> all = this.members;
 		return switch (path) {
 			case "clusterconsole" -> new ConsoleDescriptor("clusterconsole", this.serf, new TreeMap<>(this.endpoints),
 					this.startedAt.toString(), Instant.now().plus(this.clockOffset).toString());
-			case "cluster" ->
-				new ClusterDescriptor("shop-production", new Self(SELF, "10.20.0.2:7946", "alive", this.arrival, 0),
-						new Counts(all.size(), 0, 0, 0, 0), this.queue, all, sections(all));
+			case "cluster" -> new ClusterDescriptor("shop-production",
+					new Self(this.self, "10.20.0.2:7946", "alive", this.arrival, 0), new Counts(all.size(), 0, 0, 0, 0),
+					this.queue, all, sections(all));
 			case "clusterconsole/overview" -> overview(all);
 			case "clusterkeys" -> this.encrypted
 					? new Keys(all.size(), all.size() - 1, 0, null,
@@ -266,7 +309,7 @@ final class ConsoleStub implements AutoCloseable {
 									JsonMapper.shared().writeValueAsString(all.get(all.size() - 1).name())));
 			case "cluster/queries" -> new QueryResultDescriptor(
 					all.stream().map(MemberDescriptor::name).filter((name) -> !name.equals(this.unreachable)).toList(),
-					List.of(new Answer(SELF, "0.4", "text")), Map.of());
+					List.of(new Answer(this.self, "0.4", "text")), Map.of());
 			default -> Map.of();
 		};
 	}
@@ -305,13 +348,15 @@ final class ConsoleStub implements AutoCloseable {
 	}
 
 	private Map<String, Object> service(String name, List<MemberDescriptor> members) {
-		return Map.of("name", name, "stale", false, "instances", members.stream()
-			.limit(this.instances)
-			.map((member) -> Map.of("member", member.name(), "id", name, "address", "10.20.0.7", "port", 8080, "tags",
-					List.of("v2"), "metadata",
-					(member.name().equals(SELF) && !this.reason.isEmpty()) ? Map.of("_reason", this.reason) : Map.of(),
-					"status", member.status().equals("failed") ? "critical" : "passing", "stale", false))
-			.toList());
+		return Map.of("name", name, "stale", false, "instances",
+				members.stream()
+					.limit(this.instances)
+					.map((member) -> Map.of("member", member.name(), "id", name, "address", "10.20.0.7", "port", 8080,
+							"tags", List.of("v2"), "metadata",
+							(member.name().equals(this.self) && !this.reason.isEmpty()) ? Map.of("_reason", this.reason)
+									: Map.of(),
+							"status", member.status().equals("failed") ? "critical" : "passing", "stale", false))
+					.toList());
 	}
 
 	private static void send(HttpExchange exchange, ConsoleFile file) throws IOException {
@@ -330,7 +375,8 @@ final class ConsoleStub implements AutoCloseable {
 		EventStreams.RESPONSE_HEADERS.forEach(exchange.getResponseHeaders()::set);
 		exchange.sendResponseHeaders(200, 0);
 		OutputStream body = exchange.getResponseBody();
-		this.history.openStream(0, new HistoryStream.Output() {
+		long after = EventStreams.parseLastEventId(exchange.getRequestHeaders().getFirst("Last-Event-ID"));
+		this.history.openStream(after, new HistoryStream.Output() {
 
 			@Override
 			public boolean isReady() {

@@ -19,9 +19,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RequiresProgram("chromium")
 class LargeClusterPageTests {
 
-	private static final String LIST = "/actuator/cluster";
+	private static final String LIST = "/actuator/cluster?member=shop-1";
 
-	private static final String SUMMARY = LIST + "?status=leaving";
+	private static final String SUMMARY = "/actuator/cluster?status=leaving&member=shop-1";
 
 	private static Browser browser;
 

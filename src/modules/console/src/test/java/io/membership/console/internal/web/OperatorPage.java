@@ -147,8 +147,16 @@ final class OperatorPage implements AutoCloseable {
 	 * {@code target/console}.
 	 */
 	void assertFits(String pictureName) {
-		for (int width : List.of(PHONE, DESKTOP)) {
-			this.tab.resize(width, 900);
+		assertFits(pictureName, PHONE, DESKTOP);
+	}
+
+	void resize(int width) {
+		this.tab.resize(width, 900);
+	}
+
+	void assertFits(String pictureName, int... widths) {
+		for (int width : widths) {
+			resize(width);
 			this.tab.screenshot(pictureFolder().resolve(pictureName + "-" + width + ".png"));
 			eventually(() -> assertThat(this.tab.evaluate("document.scrollingElement.scrollWidth").asInt())
 				.as("the width of %s", pictureName)

@@ -1,0 +1,251 @@
+package io.membership.console.internal.web;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.membership.console.internal.history.HistoryEntry;
+import io.membership.console.internal.history.HistoryLifecycle;
+import io.membership.testing.Browser;
+import io.membership.testing.LoadBalancer;
+import io.membership.testing.LoadBalancer.Unit;
+import io.membership.testing.RequiresProgram;
+import io.membership.testing.TestApplications;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.web.SecurityFilterChain;
+
+import static io.membership.testing.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The console behind load balancers, and behind proxies that lose responses. */
+@RequiresProgram("chromium")
+class ProxiedConsoleTests {
+
+	private static Browser browser;
+
+	@RegisterExtension
+	private final TestApplications applications = TestApplications.of(SessionApplication.class)
+		.withWebServer()
+		.withProperties("server.shutdown=immediate", "management.endpoints.web.exposure.include=cluster,clusterconsole",
+				"management.endpoints.access.default=unrestricted");
+
+	private final ConsoleStub own = new ConsoleStub();
+
+	private final ConsoleStub second = new ConsoleStub("shop-2");
+
+	private final ConsoleStub third = new ConsoleStub("shöp 4+%");
+
+	private LoadBalancer balancer;
+
+	private OperatorPage page;
+
+	@BeforeAll
+	static void startTheBrowser(@TempDir Path folder) {
+		browser = new Browser(folder);
+		browser.start();
+	}
+
+	@AfterAll
+	static void closeTheBrowser() {
+		browser.close();
+	}
+
+	@AfterEach
+	void closeThePageAndTheServers() throws IOException {
+		this.page.close();
+		this.balancer.close();
+		List.of(this.own, this.second, this.third).forEach(ConsoleStub::close);
+	}
+
+	@ParameterizedTest
+	@EnumSource(Unit.class)
+	void thePageShowsOneMemberAndOnlyThatOneGetsItsOperations(Unit unit) {
+		this.own.reason = "maintenance: a new kernel";
+		this.own.check = "_node_maintenance";
+		open(unit, "#overview");
+		this.page.awaitText("#health", "Degraded");
+		this.page.call("""
+				() => new MutationObserver(() => (window.headers ??= new Set())
+					.add(['#self', '#health'].map((it) => document.querySelector(it).textContent).join()))
+					.observe(document.body, {subtree: true, childList: true})""");
+		this.second.history.add("event", null, "elsewhere", null);
+		this.balancer.route(this.own.port(), this.second.port(), this.third.port());
+		// opens new connections, of which some lead to the other members
+		this.page.call("() => Promise.all([1, 2, 3, 4, 5, 6].map((it) => fetch(`../cluster?member=none&${it}`)))");
+
+		this.page.showView("Services");
+		for (int times = 1; times <= 3; times++) {
+			this.page.activate("main button:not([aria-disabled=true])", "End member maintenance");
+			this.page.confirm();
+			int expected = times;
+			eventually(() -> assertThat(this.own.changes).hasSize(expected));
+		}
+		this.page.awaitText("#notices", "The maintenance of shop-1 has ended.");
+		this.page.showView("Queries");
+		this.page.prepareQuery("load", "");
+		this.page.confirm();
+		this.page.awaitText("main", "1 answered, 3 received it");
+		this.own.history.add("event", null, "here", null);
+		this.page.awaitTexts(".events .name", "here");
+		this.page.awaitText("#affinity", "Several members answer", "shop-1");
+		this.page.awaitTexts("#connection", "Live");
+
+		assertThat(this.page.texts(".answers a")).containsExactly("shop-1", "shop-2", "shop-3");
+		assertThat(this.page.call("() => [...headers]").valueStream().map(JsonNode::asString)).isNotEmpty()
+			.allMatch((header) -> header.startsWith("shop-1,") && !header.contains("healthy"));
+		assertThat(this.own.changes).hasSize(4).allMatch((change) -> change.contains(" member=shop-1 "));
+		assertThat(this.second.changes).isEmpty();
+		assertThat(this.third.changes).isEmpty();
+		this.page.assertFits("balanced");
+	}
+
+	@Test
+	void thePageMovesOnlyWhenItsMemberIsGoneAndTakesNoOperationAlong() {
+		open(Unit.REQUEST, "#messages");
+		this.second.close();
+		this.balancer.route(this.own.port(), this.second.port(), this.third.port());
+		this.page.awaitText("#affinity", "Several members answer");
+		this.page.prepareQuery("load", "");
+
+		this.own.close();
+		this.page.awaitText("#affinity", "shop-1 stopped answering", "shöp 4+%");
+		this.page.awaitTexts("#self", "shöp 4+%");
+		assertThat(this.page.texts("#dialog")).isEmpty();
+		this.page.showView("Members");
+		this.page.awaitTexts(OperatorPage.MEMBER_NAMES, "shop-1");
+		assertThat(this.third.changes).isEmpty();
+		this.page.assertFits("moved");
+	}
+
+	@Test
+	@Tag("slow")
+	void anOperationReachesItsMemberIfEachMemberHasItsOwnSessions() {
+		ConfigurableApplicationContext first = this.applications.startAlone("first");
+		ConfigurableApplicationContext other = this.applications.startAlone("other");
+		this.balancer = new LoadBalancer(Unit.REQUEST, TestApplications.httpPort(first));
+		this.page = OperatorPage.open(browser, this.balancer.port(), "#messages");
+		this.page.awaitTexts("#self", "first");
+		this.balancer.route(TestApplications.httpPort(first), TestApplications.httpPort(other));
+
+		this.page.publishEvent("deploy");
+		this.page.awaitText(".notice", "deploy was published.");
+		eventually(() -> assertThat(userEvents(first)).containsExactly("deploy"));
+		assertThat(userEvents(other)).isEmpty();
+	}
+
+	@Test
+	void anOperationThatIsBeingSentSaysSoAndCannotBeRepeated() {
+		open(Unit.REQUEST, "#messages");
+		this.own.responding = new CompletableFuture<>();
+		this.page.publishEvent("deploy");
+		this.page.awaitText("#notices", "Publishing deploy");
+		this.page.showView("Members");
+		this.page.showView("Queries");
+		this.page.activate("main button[aria-disabled=true]", "Publish");
+		assertThat(this.page.texts("#dialog")).isEmpty();
+
+		this.own.responding.complete(true);
+		this.page.awaitTexts("#notices > *", "deploy was published.");
+		this.page.publishEvent("another");
+		this.page.awaitText("#notices", "another was published.");
+		assertThat(this.own.changes).hasSize(2);
+	}
+
+	@Test
+	void anOperationWhoseResponseIsLostHasAnUnknownOutcome() {
+		open(Unit.REQUEST, "#messages");
+		List<String> losses = List.of("", "HTTP/1.1 504 Gateway Timeout\r\nContent-Length: 0\r\n\r\n",
+				"HTTP/1.1 502 Bad Gateway\r\nContent-Type: application/json\r\nContent-Length: 13\r\n\r\n{\"error\":\"x\"}");
+		for (String loss : losses) {
+			this.balancer.alterResponses((request, response) -> !request.startsWith("POST") ? response
+					: response.startsWith("HTTP") ? loss : "");
+			this.page.publishEvent("deploy");
+			this.page.awaitText(".notice", "Publishing deploy", "may have been carried out");
+			this.page.assertFits("unknown-outcome", OperatorPage.PHONE);
+			this.page.activate(".notice button", "Dismiss");
+		}
+		this.page.activate("main button", "Publish");
+		this.page.awaitText("#dialog-text", "previous attempt may have been carried out");
+		this.page.press("Enter");
+		this.page.awaitTexts("#dialog");
+		assertThat(this.own.changes).hasSameSizeAs(losses);
+	}
+
+	@Test
+	void eventsArriveIfAProxySilentlyStopsForwardingTheStream() {
+		open(Unit.REQUEST, "#timeline");
+		this.balancer.alterResponses((request, response) -> request.contains("text/event-stream") ? "" : response);
+		this.own.history.add("failed", "shop-2", null, "10.20.0.3:7946");
+		this.page.awaitText(".events", "shop-2 failed");
+		this.page.awaitText("#connection", "Updated every");
+	}
+
+	@Test
+	void aHistoryThatIsUnavailableIsNotShownAsEmpty() {
+		this.own.broken = "clusterconsole/events";
+		this.own.showMembers(3);
+		this.balancer = new LoadBalancer(Unit.REQUEST, this.own.port());
+		this.balancer.alterResponses((request, response) -> request.contains("text/event-stream") ? "" : response);
+		this.page = OperatorPage.open(browser, this.balancer.port(), "");
+		for (String view : List.of("overview", "timeline", "messages", "members/shop-3")) {
+			this.page.call("(view) => location.hash = view", view);
+			this.page.awaitText("main", "The history is unavailable");
+			assertThat(this.page.text("main")).doesNotContain("No events");
+		}
+
+		this.own.broken = "";
+		this.page.awaitText(".detail .events", "Failed");
+		assertThat(this.page.text("main")).doesNotContain("unavailable");
+	}
+
+	/** Opens the page of a member that knows of a failure, which the others do not. */
+	private void open(Unit unit, String fragment) {
+		this.own.showMembers(3);
+		this.second.showMembers(2);
+		this.third.showMembers(1);
+		List.of(this.own, this.second, this.third).forEach((member) -> member.findings = false);
+		this.third.jobsModule = false;
+		this.balancer = new LoadBalancer(unit, this.own.port());
+		this.page = OperatorPage.open(browser, this.balancer.port(), fragment);
+		this.page.awaitTexts("#connection", "Live");
+		this.page.awaitTexts("#self", "shop-1");
+		assertThat(this.page.texts("#affinity")).isEmpty();
+	}
+
+	private static List<String> userEvents(ConfigurableApplicationContext application) {
+		return application.getBean(HistoryLifecycle.class)
+			.history()
+			.entriesAfter(0)
+			.stream()
+			.filter((entry) -> entry.kind().equals("event"))
+			.map(HistoryEntry::name)
+			.toList();
+	}
+
+	/** Keeps its CSRF tokens in sessions, as Spring Security does by default. */
+	@EnableAutoConfiguration
+	static class SessionApplication {
+
+		@Bean
+		SecurityFilterChain withoutLogin(HttpSecurity http) {
+			return http.build();
+		}
+
+	}
+
+}
