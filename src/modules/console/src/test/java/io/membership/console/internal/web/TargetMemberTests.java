@@ -1,7 +1,11 @@
 package io.membership.console.internal.web;
 
+import java.net.URI;
 import java.net.URLDecoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
@@ -64,6 +68,21 @@ class TargetMemberTests {
 		assertServed(actuator.send("GET", "cluster?member=other", null), 421, run);
 		assertServed(actuator.send("GET", "cluster?member=", null), 421, run);
 		assertServed(actuator.send("GET", "cluster", null), 200, run);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "SERVLET", "REACTIVE" })
+	void aRefusalIsAValidHttp2Response(WebApplicationType type) throws Exception {
+		ConfigurableApplicationContext shop = this.applications.withBuilder((builder) -> builder.web(type))
+			.start(NAME, "server.http2.enabled=true");
+		URI uri = URI.create(shop.getEnvironment()
+			.resolvePlaceholders("http://127.0.0.1:${local.server.port}/actuator/cluster?member=other"));
+		try (HttpClient client = HttpClient.newHttpClient()) {
+			HttpResponse<String> refused = client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
+			assertThat(refused.version()).isEqualTo(HttpClient.Version.HTTP_2);
+			assertThat(refused.headers().allValues("Connection")).isEmpty();
+			assertServed(refused, 421, shop.getBean(Cluster.class).runId());
+		}
 	}
 
 	@Test
