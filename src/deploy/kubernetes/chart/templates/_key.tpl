@@ -9,6 +9,11 @@ the generated one, because Helm and Argo CD can delete a resource that the chart
 {{ if not .Chart.IsRoot }}{{ .Chart.Name }}.{{ end }}encryption.existingSecret
 {{- end }}
 
+{{/* The cluster of a live Deployment. */}}
+{{- define "membership.clusterOf" -}}
+{{ dig "spec" "template" "metadata" "labels" "membership.io/cluster" "" . }}
+{{- end }}
+
 {{/* Fails unless it is certain that no pod of the cluster has a key yet. */}}
 {{- define "membership.requireNoRunningKey" -}}
 {{- $cluster := include "membership.cluster" . }}
@@ -29,7 +34,7 @@ the generated one, because Helm and Argo CD can delete a resource that the chart
 {{- end }}
 {{- range $deployments.items }}
   {{- $running := or (dig "spec" "replicas" 0 .) (dig "status" "replicas" 0 .) }}
-  {{- if and $running (eq (dig "spec" "template" "metadata" "labels" "membership.io/cluster" "" .) $cluster) }}
+  {{- if and $running (eq (include "membership.clusterOf" .) $cluster) }}
     {{- fail (join "\n" (list
       (printf "Secret %s is missing or has no key, and a new encryption key would differ from that of deployment/%s." (include "membership.generatedSecret" $) .metadata.name)
       (printf "If that Deployment uses another Secret, set %s to its name. Otherwise, copy the key from a running pod:" (include "membership.existingSecretValue" $))
@@ -41,21 +46,35 @@ the generated one, because Helm and Argo CD can delete a resource that the chart
 {{- end }}
 
 {{/*
-Takes the context, the generated key and the live Deployment. Fails if an upgrade omits the Secret that all pods use.
-During a rollout the Deployment does not show the key of the old pods, and the upgrade may be the correction.
+Takes the context, the generated key and the live Deployment. Fails if the pods of this release use another key or, if
+it has no ready pod in the cluster, those of another release do. During a rollout a Deployment does not show the key of
+the old pods, and the upgrade may be the correction.
 */}}
 {{- define "membership.requireSameKey" -}}
 {{- $root := first . }}
 {{- $key := index . 1 }}
-{{- $deployment := last . }}
-{{- $status := $deployment.status | default dict }}
-{{- if and $status.readyReplicas (eq (int $status.updatedReplicas) (int $status.replicas)) }}
-  {{- range (first $deployment.spec.template.spec.containers).env }}
-    {{- $source := dig "valueFrom" "secretKeyRef" dict . }}
-    {{- $sameCluster := eq (dig "spec" "template" "metadata" "labels" "membership.io/cluster" "" $deployment) (include "membership.cluster" $root) }}
-    {{- if and $sameCluster $source (eq (include "membership.property" .name) "MEMBERSHIPENCRYPTIONKEYS") }}
-      {{- if ne $key (lookup "v1" "Secret" $root.Release.Namespace $source.name | dig "data" $source.key "") }}
-        {{- fail (printf "The running pods have their encryption key from Secret %[1]s, and new pods would get another one. Add: --set %[2]s=%[1]s" $source.name (include "membership.existingSecretValue" $root)) }}
+{{- $cluster := include "membership.cluster" $root }}
+{{- $deployments := list (last .) }}
+{{- if not (and (dig "status" "readyReplicas" 0 (last .)) (eq (include "membership.clusterOf" (last .)) $cluster)) }}
+  {{- $deployments = (lookup "apps/v1" "Deployment" $root.Release.Namespace "").items }}
+{{- end }}
+{{- range $deployment := $deployments }}
+  {{- $status := .status | default dict }}
+  {{- if and (eq (include "membership.clusterOf" .) $cluster) $status.readyReplicas (eq (int $status.updatedReplicas) (int $status.replicas)) }}
+    {{- range (first .spec.template.spec.containers).env }}
+      {{- $source := dig "valueFrom" "secretKeyRef" dict . }}
+      {{- if and (or $source .value) (eq (include "membership.property" .name) "MEMBERSHIPENCRYPTIONKEYS") }}
+        {{- $running := .value | default "" | b64enc }}
+        {{- $advice := printf "Set env.%s as in that Deployment." .name }}
+        {{- if $source }}
+          {{- $running = lookup "v1" "Secret" $root.Release.Namespace $source.name | dig "data" $source.key "" }}
+          {{- if eq $source.key "key" }}
+            {{- $advice = printf "Add: --set %s=%s" (include "membership.existingSecretValue" $root) $source.name }}
+          {{- end }}
+        {{- end }}
+        {{- if ne $key $running }}
+          {{- fail (printf "New pods would get another encryption key than those of deployment/%s. %s" $deployment.metadata.name $advice) }}
+        {{- end }}
       {{- end }}
     {{- end }}
   {{- end }}

@@ -464,6 +464,34 @@ class HelmChartTests {
 
 	@Test
 	@Tag("slow")
+	void anUpgradeThatOmitsAKeyInEnvDoesNotReturnToTheGeneratedOne() {
+		install("orders", "replicas=1");
+		helm("upgrade", "orders", CHART, "--reuse-values", "--set", "env.MEMBERSHIP_ENCRYPTION_KEYS=rotated");
+		completeRollout("orders");
+
+		assertThat(refusal("upgrade", "orders", CHART, "--set", "image=orders:2"))
+			.contains("env.MEMBERSHIP_ENCRYPTION_KEYS")
+			.doesNotContain("rotated");
+	}
+
+	@Test
+	@Tag("slow")
+	void aNewReleaseGetsTheGeneratedKeyOnlyWhileItsClusterUsesIt() {
+		install("orders", "replicas=1", "cluster=shop");
+		completeRollout("orders");
+		helm("install", "stock", CHART, "--dry-run=server", "--set", "image=stock:1,cluster=shop");
+
+		kubectl("create", "secret", "generic", "orders-key", "--from-literal=key=rotated");
+		helm("upgrade", "orders", CHART, "--reuse-values", "--set", OWN_KEY);
+		completeRollout("orders");
+
+		assertThat(refusal("install", "stock", CHART, "--set", "image=stock:1,cluster=shop")).contains(OWN_KEY);
+		install("stock", "replicas=1", "cluster=shop", OWN_KEY);
+		install("mail", "replicas=1");
+	}
+
+	@Test
+	@Tag("slow")
 	void anUpgradeCanUndoARolloutThatHaltedOnAnotherKey() {
 		kubectl("create", "secret", "generic", "orders-key", "--from-literal=key=wrong");
 		install("orders", "replicas=1");
