@@ -559,3 +559,23 @@ tests:
         eval_time: 12m
         exp_samples:
           - {labels: '{alertname="MembershipCatalogFull"}', value: 1}
+
+  - name: One state approaches its limit, beside a half-full one and a map
+    interval: 15s
+    input_series:
+      - series: 'membership_channel_usage{job="app",instance="a",membership_cluster="shop",channel="votes"}'
+        values: '0.5x7 0.85x32'
+      - series: 'membership_channel_usage{job="app",instance="a",membership_cluster="shop",channel="owners"}'
+        values: '0.5x40'
+      - series: 'membership_channel_usage{job="app",instance="a",membership_cluster="shop",channel="map.flags.1"}'
+        values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'
+      - series: 'membership_heartbeat_age_seconds{job="app",instance="a",membership_cluster="shop"}'
+        values: '0x40'
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: []
+      - expr: count by (alertname, channel) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="MembershipChannelNearlyFull",channel="votes"}', value: 1}

@@ -189,6 +189,17 @@ groups:
           summary: "The replicated maps of {{ $labels.instance }} use {{ $value | humanizePercentage }} of their limit"
           description: "At the limit, a put that adds data fails in every map. Find the largest map in /actuator/cluster, and remove keys or give them a time to live. Otherwise, increase the heap or membership.limits.memory on all instances."
 
+      - alert: MembershipChannelNearlyFull
+        expr: >-
+          membership_channel_usage > 0.8
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The state of channel {{ $labels.channel }} on {{ $labels.instance }} uses {{ $value | humanizePercentage }} of its limit"
+          description: "Above the limit, new members cannot fetch it, and lost changes are not repaired. Shrink the state, or transfer it in pages. The limit is StateChannelConfig.maxStateBytes or a fifth of membership.limits.memory, whichever is lower."
+
       # Before the first full sync, the age is NaN, or absent in VictoriaMetrics.
       - alert: MembershipServicesNotSynced
         expr: >-

@@ -63,6 +63,12 @@ public interface InternalChannels extends Channels {
 	/** Returns the status of each open channel. */
 	List<ChannelStatus> statuses();
 
+	/**
+	 * Returns the size of a state that is sent as a whole, divided by the largest size
+	 * that this member accepts, or NaN for any other channel.
+	 */
+	double usage(String channel);
+
 	/** Passes on the name of each open channel, and of each that is opened later. */
 	void forEachChannel(Consumer<String> observer);
 

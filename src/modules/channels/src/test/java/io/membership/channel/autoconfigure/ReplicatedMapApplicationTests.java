@@ -1,5 +1,6 @@
 package io.membership.channel.autoconfigure;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,10 +8,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
+import io.membership.channel.Channels;
 import io.membership.channel.ReplicatedMap;
 import io.membership.channel.ReplicatedMapEvent;
 import io.membership.channel.ReplicatedMaps;
+import io.membership.channel.ReplicatedState;
+import io.membership.channel.StateChannelConfig;
 import io.membership.channel.internal.metrics.StateMeters;
+import io.membership.cluster.Cluster;
 import io.membership.spring.actuate.ClusterEndpointContributor;
 import io.membership.testing.ExpectedError;
 import io.membership.testing.TestApplications;
@@ -35,6 +40,7 @@ import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.InstanceOfAssertFactories.LIST;
 
 @Tag("ci")
@@ -160,6 +166,37 @@ class ReplicatedMapApplicationTests {
 		assertThat(registry.get("membership.channel.caught.up").gauge().value()).isOne();
 		context.getBean(ReplicatedMaps.class).create("later", String.class).put("k", "v");
 		assertThat(registry.get("membership.map.entries").tag("map", "later").gauge().value()).isOne();
+	}
+
+	@Test
+	void theUsageOfAStateRefersToTheLowerOfItsLimits() {
+		ConfigurableApplicationContext context = start("first", "membership.limits.memory=20MB");
+		MeterRegistry registry = new SimpleMeterRegistry();
+		context.getBean(StateMeters.class).bindTo(registry);
+		assertThat(registry.get("membership.channel.usage").gauges()).allMatch((map) -> Double.isNaN(map.value()));
+
+		ReplicatedState mebibyte = new ReplicatedState() {
+			@Override
+			public void merge(byte[] change) {
+			}
+
+			@Override
+			public byte[] snapshot() {
+				return new byte[1 << 20];
+			}
+		};
+		Duration interval = Duration.ofMillis(100);
+		for (ConfigurableApplicationContext each : List.of(context, start("second"))) {
+			Channels channels = Channels.of(each.getBean(Cluster.class));
+			channels.open(StateChannelConfig.of("heap").withExchangeInterval(interval), mebibyte);
+			channels.open(new StateChannelConfig("configured", interval, 2 << 20, false), mebibyte);
+		}
+		eventually(() -> {
+			assertThat(registry.get("membership.channel.usage").tag("channel", "heap").gauge().value()).isCloseTo(0.25,
+					within(0.001));
+			assertThat(registry.get("membership.channel.usage").tag("channel", "configured").gauge().value())
+				.isEqualTo(0.5);
+		});
 	}
 
 	private ConfigurableApplicationContext start(String name, String... properties) {

@@ -47,7 +47,7 @@ class DashboardMeterTests {
 			entry("membership.broadcast.queue.depth", List.of("membership.memory.usage")),
 			entry("membership.broadcast.queue.bytes", List.of("membership.memory.usage")),
 			entry("membership.map.entries", List.of("membership.map.usage")),
-			entry("membership.channel.size", List.of("membership.map.usage")),
+			entry("membership.channel.size", List.of("membership.channel.usage", "membership.map.usage")),
 			entry("membership.services.instances", List.of("membership.services.omitted")),
 			entry("membership.info", List.of()), entry("membership.push.pull.age", List.of()),
 			entry("membership.channel.caught.up", List.of()), entry("membership.quorum", List.of()));

@@ -28,6 +28,10 @@ public final class StateMeters implements MeterBinder, AopInfrastructureBean {
 				"Size of a channel's state. NaN for an application's own state that has a digest.")
 		.withTag("channel");
 
+	private static final MeterDefinition STATE_USAGE = MeterDefinition.gauge("membership.channel.usage", null,
+			"Size of a state that has no digest, divided by its limit. Above 1, members cannot fetch or repair it. NaN for other states.")
+		.withTag("channel");
+
 	private static final MeterDefinition ENTRIES = MeterDefinition
 		.gauge("membership.map.entries", null, "Values in this member's copy of a replicated map.")
 		.withTag("map");
@@ -43,7 +47,8 @@ public final class StateMeters implements MeterBinder, AopInfrastructureBean {
 		.withTag("reason", "undecodable", "refused");
 
 	/** The definitions, from which the reference documentation is generated. */
-	public static final List<MeterDefinition> DEFINITIONS = List.of(CAUGHT_UP, STATE_SIZE, ENTRIES, USAGE, IGNORED);
+	public static final List<MeterDefinition> DEFINITIONS = List.of(CAUGHT_UP, STATE_SIZE, STATE_USAGE, ENTRIES, USAGE,
+			IGNORED);
 
 	private final InternalChannels channels;
 
@@ -65,6 +70,7 @@ public final class StateMeters implements MeterBinder, AopInfrastructureBean {
 			meters.gauge(CAUGHT_UP, tags, this, ofChannel(name, (status) -> status.caughtUp() ? 1 : 0));
 			meters.gauge(STATE_SIZE, tags, this,
 					ofChannel(name, (status) -> (status.bytes() != null) ? status.bytes() : Double.NaN));
+			meters.gauge(STATE_USAGE, tags, this, (self) -> self.channels.usage(name));
 		});
 		this.maps.forEachMap((name) -> {
 			Tags tags = Tags.of("map", name);

@@ -225,6 +225,12 @@ final class Channel implements Topic.Listener, ChangeSender.Listener, StateTrans
 		return this.context.stateCalls().snapshotBytes();
 	}
 
+	/** Any thread. */
+	double usage() {
+		Integer bytes = snapshotBytes();
+		return (bytes != null) ? bytes / (double) this.context.sizeLimit() : Double.NaN;
+	}
+
 	CompletableFuture<@Nullable Void> whenFetched() {
 		return this.catchUp.whenFetched();
 	}

@@ -31,15 +31,19 @@ record ChannelContext(ExtensionHost host, StateChannelConfig config, ChannelCoun
 		return this.closed.getAsBoolean();
 	}
 
+	/** Returns the size of the largest state that this member accepts in one message. */
+	long sizeLimit() {
+		return Math.min(this.host.memory().share(MemoryBudget.Use.STREAMS).limit(), this.config.maxStateBytes());
+	}
+
 	/** Names the setting that limits the size of a state on this member. */
 	String adviseOnSize() {
 		if (this.stateCalls.isPaged()) {
 			return "If membership.limits.memory is below 12MB, raise it so that a page of the state fits.";
 		}
-		long memory = this.host.memory().share(MemoryBudget.Use.STREAMS).limit();
-		int configured = this.config.maxStateBytes();
-		return "If the state is larger than " + Math.min(memory, configured) + " bytes, "
-				+ ((memory < configured) ? "raise membership.limits.memory."
+		long limit = sizeLimit();
+		return "If the state is larger than " + limit + " bytes, "
+				+ ((limit < this.config.maxStateBytes()) ? "raise membership.limits.memory."
 						: "raise StateChannelConfig.maxStateBytes, up to 19 MiB, or transfer it in pages.");
 	}
 

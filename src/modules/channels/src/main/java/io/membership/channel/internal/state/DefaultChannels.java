@@ -136,6 +136,13 @@ public final class DefaultChannels implements InternalChannels, ProtocolExtensio
 	}
 
 	@Override
+	public synchronized double usage(String name) {
+		DefaultStateChannel channel = this.channelsByName.get(name);
+		Channel current = (channel != null) ? channel.current() : null;
+		return (current != null) ? current.usage() : Double.NaN;
+	}
+
+	@Override
 	public synchronized List<ChannelStatus> statuses() {
 		return this.channelsByName.values()
 			.stream()
