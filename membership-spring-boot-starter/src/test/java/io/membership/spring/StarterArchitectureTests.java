@@ -60,7 +60,7 @@ class StarterArchitectureTests {
 			.resideInAnyPackage("io.membership.spring.event..", "io.membership.spring.internal.[context|event|handler]",
 					"io.membership.spring.internal.[lifecycle|spi]", "io.membership.spring.autoconfigure")
 			.and()
-			.haveNameNotMatching(".*\\.spi\\.(Meter\\w+|EndpointOperations|ErrorDescriptor)")
+			.haveNameNotMatching(".*\\.spi\\.(Meter\\w+|Endpoint(Operations|Path)|ErrorDescriptor)")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("io.micrometer..", "org.springframework.boot.actuate..",
