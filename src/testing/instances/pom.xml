@@ -12,7 +12,7 @@
 
 	<artifactId>membership-instances-tests</artifactId>
 	<name>Membership Instances Tests</name>
-	<description>Tests the instances of @MembershipTest with JPA, migrations, caches and containers; never deployed; never deployed</description>
+	<description>Tests the instances of @MembershipTest with JPA, migrations, caches and containers; never deployed</description>
 
 	<properties>
 		<maven.deploy.skip>true</maven.deploy.skip>

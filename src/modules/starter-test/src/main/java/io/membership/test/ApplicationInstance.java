@@ -117,6 +117,7 @@ final class ApplicationInstance {
 		return SeparateCaches.withNewProviders(this.application.getClassLoader(), () -> {
 			ConfigurableApplicationContext started = (ConfigurableApplicationContext) load(merged);
 			this.context = started;
+			SeparateCaches.createLazyUsers(started);
 			SeparateCaches.require(caches, started);
 			Cluster cluster = started.getBean(ClusterRuntime.class).cluster();
 			Assert.state(cluster.name().equals(this.name), () -> "A bean has named the member '" + cluster.name()
@@ -137,6 +138,7 @@ final class ApplicationInstance {
 		MergedContextConfiguration test = this.configuration;
 		Set<ContextCustomizer> customizers = new LinkedHashSet<>(test.getContextCustomizers());
 		customizers.removeIf(TestClusterContextCustomizerFactory.Customizer.class::isInstance);
+		customizers.removeIf(SharedResources::startsServer);
 		// It runs last, so that its properties override the test's dynamic ones.
 		customizers.add(instance);
 		MergedContextConfiguration copy = new MergedContextConfiguration(test.getTestClass(), test.getLocations(),

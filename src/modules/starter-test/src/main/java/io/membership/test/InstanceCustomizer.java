@@ -46,6 +46,7 @@ record InstanceCustomizer(String name, int port, List<String> seeds, Path files,
 		useFreePorts(context.getEnvironment(), properties);
 		useSeparateFiles(context.getEnvironment(), properties);
 		SharedResources.share(this.application, context);
+		InstanceEventMulticaster.register(context);
 		context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(this.name, properties));
 		// Spring does not close a registered singleton, so the others can keep using it.
 		context.getBeanFactory().registerSingleton("membershipTestTransports", this.network);

@@ -19,6 +19,7 @@ import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Keeps the in-memory caches of an instance apart from those of the application. With a
@@ -59,6 +60,20 @@ final class SeparateCaches {
 			finally {
 				setDefault.invoke(null,
 						previous.equals(Thread.currentThread().getContextClassLoader()) ? null : previous);
+			}
+		}
+	}
+
+	/**
+	 * Creates the lazy singletons that hold a JCache object. After the startup, they
+	 * would get it from the application's provider.
+	 */
+	static void createLazyUsers(ApplicationContext instance) {
+		for (String name : instance.getBeanNamesForType(Object.class, false, false)) {
+			Class<?> type = instance.getType(name, false);
+			if (type != null && ClassUtils.isPresent(JCACHE, instance.getClassLoader())) {
+				ReflectionUtils.doWithFields(type, (_) -> instance.getBean(name),
+						(field) -> field.getType().getName().startsWith("javax.cache."));
 			}
 		}
 	}

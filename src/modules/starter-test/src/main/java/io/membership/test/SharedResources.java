@@ -1,6 +1,7 @@
 package io.membership.test;
 
 import java.lang.reflect.Modifier;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,6 +13,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 
 import org.springframework.aop.TargetSource;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -22,6 +24,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jmx.export.MBeanExporter;
 import org.springframework.jmx.support.RegistrationPolicy;
+import org.springframework.test.context.ContextCustomizer;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
@@ -38,6 +41,7 @@ final class SharedResources implements BeanPostProcessor {
 	 */
 	private static final String[] SHARED_TYPES = { "javax.sql.DataSource", "io.r2dbc.spi.ConnectionFactory",
 			"org.testcontainers.lifecycle.Startable", "org.testcontainers.containers.Network",
+			"org.springframework.kafka.test.EmbeddedKafkaBroker",
 			"org.springframework.boot.sql.init.AbstractScriptDatabaseInitializer",
 			"org.springframework.jdbc.datasource.init.DataSourceInitializer",
 			"org.springframework.r2dbc.connection.init.ConnectionFactoryInitializer", "org.flywaydb.core.Flyway",
@@ -63,6 +67,13 @@ final class SharedResources implements BeanPostProcessor {
 	static void share(ApplicationContext application, ConfigurableApplicationContext instance) {
 		refuseUnmanagedSchemaGeneration(application);
 		Map<String, Object> shared = Beans.ofTypes(application, SHARED_TYPES);
+		// The instance builds its own routers and wrappers around the shared data
+		// sources.
+		Set<String> dataSources = Beans.ofTypes(application, DataSource.class.getName()).keySet();
+		ConfigurableListableBeanFactory original = ((ConfigurableApplicationContext) application).getBeanFactory();
+		dataSources.stream()
+			.filter((name) -> Arrays.stream(original.getDependenciesForBean(name)).anyMatch(dataSources::contains))
+			.forEach(shared::remove);
 		// Spring neither initializes nor closes a registered singleton. Registering the
 		// bean's definition would discard an earlier one.
 		instance.addBeanFactoryPostProcessor((beans) -> shared.forEach((name, bean) -> {
@@ -73,12 +84,24 @@ final class SharedResources implements BeanPostProcessor {
 		instance.getBeanFactory().addBeanPostProcessor(new SharedResources(application, instance.getBeanFactory()));
 	}
 
+	/** Such a customizer starts its server before a bean could be shared. */
+	static boolean startsServer(ContextCustomizer customizer) {
+		return Beans.extendsClass(customizer, "org.springframework.kafka.test.context.EmbeddedKafkaContextCustomizer");
+	}
+
 	/**
 	 * Returns the same data source under another identity. Spring binds a transaction to
 	 * that identity, so the instance would otherwise join the transaction of the test.
 	 */
 	private static Object separateView(Object dataSource, ApplicationContext application) {
-		int modifiers = dataSource.getClass().getModifiers();
+		if (Beans.extendsClass(dataSource, "org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy")) {
+			// It looks for a transaction under the identity of its target.
+			Object target = Objects
+				.requireNonNull(new BeanWrapperImpl(dataSource).getPropertyValue("targetDataSource"));
+			Object copy = BeanUtils.instantiateClass(ClassUtils.getUserClass(dataSource));
+			new BeanWrapperImpl(copy).setPropertyValue("targetDataSource", separateView(target, application));
+			return copy;
+		}
 		ProxyFactory view = new ProxyFactory();
 		// Two proxies are equal if their target sources are.
 		view.setTargetSource(new TargetSource() {
@@ -95,10 +118,15 @@ final class SharedResources implements BeanPostProcessor {
 
 		});
 		view.setInterfaces(ClassUtils.getAllInterfaces(dataSource));
-		view.setProxyTargetClass(Modifier.isPublic(modifiers) && !Modifier.isFinal(modifiers));
+		view.setProxyTargetClass(canBeExtended(dataSource.getClass()));
 		view.addAdvice((MethodInterceptor) (call) -> CLOSING_METHODS.contains(call.getMethod().getName()) ? null
 				: call.proceed());
 		return view.getProxy(application.getClassLoader());
+	}
+
+	private static boolean canBeExtended(Class<?> type) {
+		return !Modifier.isFinal(type.getModifiers()) && Arrays.stream(type.getDeclaredConstructors())
+			.anyMatch((constructor) -> !Modifier.isPrivate(constructor.getModifiers()));
 	}
 
 	/** A factory that a bean method has already built is past any post-processor. */

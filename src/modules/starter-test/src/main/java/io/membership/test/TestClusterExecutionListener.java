@@ -36,6 +36,7 @@ final class TestClusterExecutionListener implements TestExecutionListener, Order
 		if (cluster != null) {
 			cluster.turn().lock();
 			test.setAttribute(HELD_LOCK, cluster.turn());
+			InstanceEventMulticaster.beginTest(test);
 			cluster.reset();
 			cluster.instanceContexts().forEach((context) -> this.mocks.beforeTestMethod(withContext(test, context)));
 		}
@@ -52,6 +53,7 @@ final class TestClusterExecutionListener implements TestExecutionListener, Order
 				}
 			}
 			finally {
+				InstanceEventMulticaster.endTest();
 				turn.unlock();
 			}
 		}

@@ -103,6 +103,25 @@ class CacheTests {
 
 	}
 
+	@Nested
+	@DirtiesContext
+	@MembershipTest(instances = 1, properties = "spring.main.lazy-initialization=true")
+	@Import(Prices.class)
+	class WithALazyBeanThatUsesJCacheItself {
+
+		@Test
+		void eachInstanceHasASeparateManager(@Autowired Prices prices, @Autowired TestCluster cluster) {
+			assertThat(cluster.member("instance-1").getBean(Prices.class).manager).isNotSameAs(prices.manager);
+		}
+
+	}
+
+	static class Prices {
+
+		private final javax.cache.CacheManager manager = Caching.getCachingProvider().getCacheManager();
+
+	}
+
 	@EnableCaching
 	static class Caches {
 

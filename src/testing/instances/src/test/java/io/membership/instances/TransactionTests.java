@@ -23,14 +23,17 @@ import org.springframework.boot.data.jpa.autoconfigure.DataJpaRepositoriesAutoCo
 import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
 import org.springframework.boot.hibernate.autoconfigure.HibernateJpaAutoConfiguration;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.transaction.TestTransaction;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -82,7 +85,21 @@ class TransactionTests {
 		@Test
 		void aRemoteEventOfAnInstanceDoesNotWaitForTheTransaction(@Autowired Stock stock) {
 			this.cluster.member("instance-1").sendRemoteEvent(new Sold("tea"));
-			eventually(() -> assertThat(stock.sold()).containsExactly("tea"));
+			eventually(() -> assertThat(stock.sold()).containsOnlyOnce("tea"));
+		}
+
+		@Test
+		void theEventsOfAnInstancesBeanDependOnlyOnItsOwnTransaction(@Autowired Stock stock) {
+			TestMember instance = this.cluster.member("instance-1");
+			Stock other = instance.getBean(Stock.class);
+			new TransactionTemplate(instance.getBean(PlatformTransactionManager.class))
+				.executeWithoutResult((transaction) -> {
+					other.sell("rolled back");
+					transaction.setRollbackOnly();
+				});
+			other.sell("milk");
+			assertThat(TransactionSynchronizationManager.isActualTransactionActive()).isTrue();
+			eventually(() -> assertThat(stock.sold()).contains("milk").doesNotContain("rolled back"));
 		}
 
 	}
@@ -138,8 +155,15 @@ class TransactionTests {
 
 		private final List<String> sold = new CopyOnWriteArrayList<>();
 
-		Stock(Items items) {
+		private final ApplicationEventPublisher events;
+
+		Stock(Items items, ApplicationEventPublisher events) {
 			this.items = items;
+			this.events = events;
+		}
+
+		void sell(String item) {
+			this.events.publishEvent(new Sold(item));
 		}
 
 		@EventListener
