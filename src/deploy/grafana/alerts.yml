@@ -175,13 +175,20 @@ groups:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
           description: "Renew the certificate, and check that the SSL bundle is reloaded. Other members reject an expired one."
 
-      # The remaining rules stay silent without the optional modules.
+  # These rules stay silent without the optional modules.
+  - name: membership-modules
+    rules:
+      # The running members, as above. Groups are evaluated independently, so each records the series that it reads.
+      - record: instance:membership_heartbeat_age_seconds:modules
+        expr: >-
+          max by (membership_cluster, instance) (
+            membership_heartbeat_age_seconds and last_over_time(membership_heartbeat_age_seconds[100s]) >= 0)
 
       # All maps of a member share one limit, which membership_memory_usage_ratio does not include.
       - alert: MembershipMapsNearlyFull
         expr: >-
           max by (membership_cluster, instance) (sum without (map) (membership_map_usage)) > 0.8
-          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:modules
         for: 2m
         labels:
           severity: warning
@@ -192,7 +199,7 @@ groups:
       - alert: MembershipChannelNearlyFull
         expr: >-
           membership_channel_usage > 0.8
-          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:modules
         for: 2m
         labels:
           severity: warning
@@ -204,7 +211,7 @@ groups:
       - alert: MembershipServicesNotSynced
         expr: >-
           (membership_services_out_of_sync unless membership_services_full_sync_age_seconds <= 300)
-          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:modules
         for: 5m
         labels:
           severity: warning
@@ -215,7 +222,7 @@ groups:
       - alert: MembershipCatalogFull
         expr: >-
           membership_services_omitted > 0
-          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running
+          and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:modules
         for: 5m
         labels:
           severity: warning
@@ -226,7 +233,7 @@ groups:
       - alert: MembershipJobWithoutOwner
         expr: >-
           max by (membership_cluster, membership_job) (membership_job_owner
-            and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:running) < 1
+            and on (membership_cluster, instance) instance:membership_heartbeat_age_seconds:modules) < 1
         for: 2m
         labels:
           severity: critical

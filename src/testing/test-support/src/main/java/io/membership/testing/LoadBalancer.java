@@ -50,6 +50,7 @@ public final class LoadBalancer implements AutoCloseable {
 		});
 	}
 
+	/** Returns the loopback port on which it listens. */
 	public int port() {
 		return this.server.getLocalPort();
 	}
