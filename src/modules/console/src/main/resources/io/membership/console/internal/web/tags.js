@@ -41,7 +41,9 @@ export function parseTags(text, members = []) {
 /** Returns the tags that the syntax alone would misread and that occur in a text, with the longest spelling first. */
 function knownSpellings(text, members) {
   const tags = text.includes('=') ? members.flatMap(tagsOf).filter((tag) => /[\s,="\u201c]/.test(tag.join('')) || tag.join('') !== readable(tag.join(''))) : [];
-  return tags.flatMap((tag) => [readable(tag.join('=')), formatTag(tag)].filter((spelling) => text.includes(spelling)).map((spelling) => ({spelling, tag})))
+  // The page shows a run of white space as one blank. An exact spelling takes precedence.
+  return [(tag) => readable(tag.join('=')), formatTag, (tag) => readable(tag.join('=')).replace(/\s+/g, ' ')]
+    .flatMap((spell) => tags.map((tag) => ({spelling: spell(tag), tag}))).filter(({spelling}) => text.includes(spelling))
     .sort((one, other) => other.spelling.length - one.spelling.length);
 }
 

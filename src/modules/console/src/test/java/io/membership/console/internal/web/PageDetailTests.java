@@ -116,6 +116,18 @@ class PageDetailTests {
 	}
 
 	@Test
+	void theSearchFindsATagWhoseBlanksThePageShowsAsOne() {
+		this.stub.show(List.of(member("shop-1", "alive", Map.of("team", "a  b")),
+				member("shop-2", "alive", Map.of("team", "c\td")), member("shop-3", "left", Map.of("team", "c d"))));
+		this.stub.history.add("left", "shop-3", null, "10.20.0.3:7946");
+		open("#members");
+		this.page.awaitText(".members", "left");
+		assertThat(search("team=a b")).containsExactly("shop-1");
+		assertThat(search("team=c d")).containsExactly("shop-3");
+		assertThat(search("left")).containsExactly("shop-3");
+	}
+
+	@Test
 	void aFirstSightIsNotShownAsAChange() {
 		this.stub.show(List.of(member("shop-1", "alive", Map.of()), member("shop-2", "alive", Map.of())));
 		this.stub.history.add("discovered", "shop-2", null, "10.20.0.3:7946");
