@@ -18,6 +18,9 @@ import java.util.function.BiFunction;
 /** Distributes HTTP traffic among loopback ports in strict rotation. Thread-safe. */
 public final class LoadBalancer implements AutoCloseable {
 
+	/** The altered response that closes the connection instead. */
+	public static final String CLOSE = "\0close";
+
 	private static final String END_OF_HEAD = "\r\n\r\n";
 
 	private final ServerSocket server;
@@ -61,10 +64,9 @@ public final class LoadBalancer implements AutoCloseable {
 	}
 
 	/**
-	 * Alters what clients receive, also on open connections. Requires
-	 * {@link Unit#REQUEST}.
-	 * @param change gets the head of a request and the next part of its response, and
-	 * returns the text to forward
+	 * Alters what clients receive, also on open connections.
+	 * @param change gets the head of a connection's first request and the next part of a
+	 * response, and returns the text to forward, or {@link #CLOSE}
 	 */
 	public void alterResponses(BiFunction<String, String, String> change) {
 		this.responses = change;
@@ -129,6 +131,9 @@ public final class LoadBalancer implements AutoCloseable {
 	}
 
 	private static void write(OutputStream output, String text) throws IOException {
+		if (text.equals(CLOSE)) {
+			throw new IOException("The connection was cut");
+		}
 		output.write(text.getBytes(StandardCharsets.ISO_8859_1));
 	}
 

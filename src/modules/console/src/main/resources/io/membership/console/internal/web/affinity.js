@@ -22,6 +22,9 @@ const earlierRuns = new Set();
 /** Since when only other members have answered, or zero. */
 let missedSince = 0;
 
+/** Whether a request that began after that has reached only others too. One miss can be due to an outage of the network. */
+let missedAgain = false;
+
 /** Returns who gave a response, as {name, run}, or null if it came from a proxy or from Spring Security. */
 export function senderOf({headers}) {
   const name = headers.get('Membership-Member');
@@ -78,13 +81,16 @@ export async function seek(attempt, limit) {
 /** Records that a request that began at a time has not reached the pinned member. Returns whether it has reached others. */
 export function missed(begunAt) {
   const reachedOthers = [...others.values()].some((at) => at >= begunAt);
-  missedSince ||= reachedOthers ? Date.now() : 0;
+  if (reachedOthers) {
+    missedAgain = missedSince > 0 && (missedAgain || begunAt >= missedSince);
+    missedSince ||= Date.now();
+  }
   return reachedOthers;
 }
 
 /** Returns the member that the page must stay with, or null if it may take any because it has none or its own is gone. */
 export function required() {
-  return missedSince && Date.now() - missedSince >= GONE_MILLIS ? null : pinned;
+  return missedSince && missedAgain && Date.now() - missedSince >= GONE_MILLIS ? null : pinned;
 }
 
 /** Makes the page show a member. Only the heartbeat calls this, because it drops the data of the previous one. */

@@ -8,6 +8,7 @@ const SETTINGS_MILLIS = 10000;
 /** How long a read waits for one of several members, which may be a frozen one that the page does not even show. */
 const ATTEMPT_MILLIS = 1500;
 const MISDIRECTED = 421;
+const REPEATED = 412;
 
 /** Concurrent requests use separate connections, which a balancer may have given to different members. */
 const PROBES = 4;
@@ -103,17 +104,20 @@ export function remove(endpoint, path, parameters) {
   return change(endpoint, address(endpoint, path, parameters), {method: 'DELETE'});
 }
 
-/** An operation that is no longer permitted ends in a 405, or in a 404 if nothing else is mapped to its path. */
+/**
+ * An operation that is no longer permitted ends in a 405, or in a 404 if nothing else is mapped to its path.
+ * A browser or a proxy can resend a request unseen if its connection closes, so the member gets an ID to recognize it by.
+ */
 async function change(endpoint, url, options, limit) {
   const member = pinned;
-  const response = await deliver(member, naming(member, url), {...options, limit});
+  const response = await deliver(member, `${naming(member, url)}&requestId=${crypto.getRandomValues(new BigUint64Array(1))}`, {...options, limit});
   if ([404, 405].includes(response.status) && member === pinned) {
     settings = await request(here);
     if (!can(endpoint, options.method)) {
       throw new Refused(notPermitted(endpoint));
     }
   }
-  if (isRejected(response) || isClientError(response)) {
+  if (isRejected(response) || (isClientError(response) && response.status !== REPEATED)) {
     return read(response);
   }
   if (senderOf(response)?.name !== member.name) {
@@ -149,7 +153,8 @@ async function deliver(member, url, options) {
     return !(result.status === MISDIRECTED || (sender && sender.name !== member.name && isClientError(result))) && result;
   }, LIMIT_MILLIS) ?? rejection;
   if (!response) {
-    throw new Refused(`The operation has not reached ${member.name}. Other members have answered, and have done nothing.`);
+    // The member may have died after it got the request, which the browser then resent to another.
+    throw new Unanswered(`${member.name} has not answered, and other members have done nothing.`);
   }
   return response;
 }

@@ -1,6 +1,6 @@
 // Decides whether the data on the page is current. A heartbeat detects a silent or restarted member, and all polled data comes from feeds.
 
-import {pinned, withDetours} from './affinity.js';
+import {balancing, pinned, withDetours} from './affinity.js';
 import {connect} from './api.js';
 
 const TICK_MILLIS = 200;
@@ -169,20 +169,24 @@ function pollFeeds() {
 
 /** Reads the page's settings, which include the permissions, the member's clock and the start of its run. */
 async function heartbeat() {
-  const silence = setTimeout(lose, withDetours(HEARTBEAT_PATIENCE_MILLIS), 'The application does not answer.');
+  const begunAt = Date.now();
+  const silence = setTimeout(lose, withDetours(HEARTBEAT_PATIENCE_MILLIS), 'The application does not answer.', begunAt);
   const {settings, error} = await connect().then((it) => ({settings: it}), (it) => ({error: it}));
   clearTimeout(silence);
   setTimeout(() => document.hidden ? document.addEventListener('visibilitychange', heartbeat, {once: true}) : heartbeat(), HEARTBEAT_MILLIS);
   if (error) {
-    lose(error.message);
+    lose(error.message, begunAt);
   } else {
     hear(settings);
   }
 }
 
-function lose(problem) {
-  contact.problem = problem;
-  changed();
+/** Behind a load balancer, a heartbeat can get stuck at a frozen member while the page's own answers other requests. */
+function lose(problem, begunAt) {
+  if (!balancing.several || !feeds.some((feed) => feed.loadedAt > begunAt)) {
+    contact.problem = problem;
+    changed();
+  }
 }
 
 function hear({startedAt, now}) {

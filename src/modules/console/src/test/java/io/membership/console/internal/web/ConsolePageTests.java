@@ -224,7 +224,9 @@ class ConsolePageTests {
 			page.await("document.querySelector('.actions button') !== null");
 			page.evaluate(clickOn("End") + "document.querySelector('#dialog-yes').click()");
 			page.await("document.querySelector('.notice') !== null");
-			assertThat(this.stub.changes).containsExactly("POST clusterservices member=shop-1 {\"maintenance\":false}");
+			assertThat(this.stub.changes).singleElement()
+				.asString()
+				.matches("POST clusterservices member=shop-1&requestId=\\d+ \\{\"maintenance\":false}");
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.console.internal.history.HistoryEntry;
 import io.membership.console.internal.history.HistoryLifecycle;
@@ -35,6 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The console behind load balancers, and behind proxies that lose responses. */
 @RequiresProgram("chromium")
 class ProxiedConsoleTests {
+
+	private static final String HEARTBEAT = "GET /actuator/clusterconsole ";
 
 	private static Browser browser;
 
@@ -108,7 +111,7 @@ class ProxiedConsoleTests {
 		assertThat(this.page.texts(".answers a")).containsExactly("shop-1", "shop-2", "shop-3");
 		assertThat(this.page.call("() => [...headers]").valueStream().map(JsonNode::asString)).isNotEmpty()
 			.allMatch((header) -> header.startsWith("shop-1,") && !header.contains("healthy"));
-		assertThat(this.own.changes).hasSize(4).allMatch((change) -> change.contains(" member=shop-1 "));
+		assertThat(this.own.changes).hasSize(4).allMatch((change) -> change.contains(" member=shop-1&"));
 		assertThat(this.second.changes).isEmpty();
 		assertThat(this.third.changes).isEmpty();
 		this.page.assertFits("balanced");
@@ -184,6 +187,82 @@ class ProxiedConsoleTests {
 		this.page.press("Enter");
 		this.page.awaitTexts("#dialog");
 		assertThat(this.own.changes).hasSameSizeAs(losses);
+	}
+
+	@Test
+	@Tag("slow")
+	void anOperationThatTheBrowserResendsRunsOnce() {
+		ConfigurableApplicationContext member = this.applications.startAlone("first");
+		this.balancer = new LoadBalancer(Unit.CONNECTION, TestApplications.httpPort(member));
+		AtomicBoolean cut = new AtomicBoolean();
+		this.balancer.alterResponses((_,
+				response) -> (response.startsWith("HTTP") && response.contains("\"bytes\":0") && !cut.getAndSet(true))
+						? LoadBalancer.CLOSE : response);
+		this.page = OperatorPage.open(browser, this.balancer.port(), "#messages");
+		this.page.awaitTexts("#connection", "Live");
+
+		this.page.publishEvent("deploy");
+		this.page.awaitText(".notice", "deploy");
+		assertThat(this.page.text(".notice")).contains("already received", "may have been carried out");
+		this.page.publishEvent("deploy");
+		this.page.awaitText(".notice", "deploy was published.");
+		eventually(() -> assertThat(userEvents(member)).containsExactly("deploy", "deploy"));
+	}
+
+	@Test
+	void anOperationWhoseMemberDiesBeforeItRespondsHasAnUnknownOutcome() {
+		open(Unit.CONNECTION, "#messages");
+		this.own.responding = new CompletableFuture<>();
+		this.page.publishEvent("deploy");
+		eventually(() -> assertThat(this.own.changes).hasSize(1));
+		this.balancer.route(this.second.port());
+		this.balancer.alterResponses((_, response) -> response.contains(": shop-1") ? LoadBalancer.CLOSE : response);
+		this.own.responding.complete(true);
+
+		this.page.awaitText(".notice", ".");
+		assertThat(this.page.text(".notice")).contains("may have been carried out");
+		assertThat(this.second.changes).isEmpty();
+	}
+
+	@Test
+	@Tag("slow")
+	void anOutageOfTheNetworkDoesNotMoveThePage() {
+		open(Unit.REQUEST, "#members");
+		AtomicBoolean answered = new AtomicBoolean();
+		this.balancer.alterResponses((request, response) -> (request.startsWith(HEARTBEAT)
+				&& response.contains(": shop-2") && !answered.getAndSet(true)) ? response : LoadBalancer.CLOSE);
+		this.balancer.route(this.second.port());
+		eventually(() -> assertThat(answered).isTrue());
+		this.page.call("() => new Promise((resolve) => setTimeout(resolve, 6000))");
+
+		// the first heartbeat that gets through reaches the other member
+		this.balancer.alterResponses((request, response) -> {
+			if (request.startsWith(HEARTBEAT)) {
+				this.balancer.route(this.own.port());
+				return response;
+			}
+			return LoadBalancer.CLOSE;
+		});
+		this.page.awaitText("#affinity", "shop-1");
+		assertThat(this.page.text("#affinity")).doesNotContain("moved");
+	}
+
+	@Test
+	@Tag("slow")
+	void aHeartbeatThatMissesIsNoLossOfAMemberThatAnswersOtherRequests() {
+		open(Unit.REQUEST, "#members");
+		this.balancer.route(this.own.port(), this.second.port());
+		this.page.awaitText("#affinity", "Several members answer");
+		// as if each heartbeat met a frozen member
+		this.balancer.alterResponses((request, response) -> {
+			if (request.startsWith(HEARTBEAT)) {
+				this.second.responding.join();
+			}
+			return response;
+		});
+		this.second.responding = new CompletableFuture<>();
+		this.page.call("() => new Promise((resolve) => setTimeout(resolve, 9000))");
+		assertThat(this.page.text("#connection")).isEqualTo("Live");
 	}
 
 	@Test

@@ -53,8 +53,8 @@ class TargetMemberTests {
 
 		assertServed(actuator.send("GET", "cluster", null), 200, run);
 		assertServed(actuator.send("GET", "cluster/unknown", null), 404, run);
-		assertServed(actuator.send("GET", "cluster?status=none", null), 400, run);
 		assertServed(actuator.send("POST", "cluster/events", Map.of()), 400, run);
+		assertServed(actuator.send("GET", "cluster?status=none", null), 400, run);
 		assertServed(actuator.send("GET", "clusterconsole/", null), 200, run);
 		assertServed(actuator.send("GET", "cluster?member=sh%C3%B6p%201%2B%25", null), 200, run);
 		assertServed(actuator.send("POST", "cluster/events", Map.of("name", "a", "member", NAME)), 200, run);
@@ -67,6 +67,12 @@ class TargetMemberTests {
 		assertServed(actuator.send("DELETE", "cluster/unknown?member=other", null), 421, run);
 		assertServed(actuator.send("GET", "cluster?member=other", null), 421, run);
 		assertServed(actuator.send("GET", "cluster?member=", null), 421, run);
+
+		assertServed(actuator.send("POST", "cluster/events?requestId=1&member=other", Map.of("name", "d")), 421, run);
+		assertServed(actuator.send("POST", "cluster/events?requestId=1", Map.of("name", "d")), 200, run);
+		assertServed(actuator.send("POST", "cluster/events?requestId=2", Map.of("name", "d")), 200, run);
+		assertServed(actuator.send("POST", "cluster/events?requestId=1", Map.of("name", "d")), 412, run);
+		assertServed(actuator.send("GET", "cluster?requestId=1", null), 200, run);
 		assertServed(actuator.send("GET", "cluster", null), 200, run);
 	}
 
