@@ -85,7 +85,7 @@ mutant 'an incomplete reply keeps its bytes' StreamBudgetTests#anIncompleteReply
 mutant 'the reply of a seed outlives its timeout' ExchangeTests#aReplyThatTricklesDoesNotProlongTheDeadline \
   OutboundStream.java 'this::onTimeout' '() -> { }'
 mutant 'a refused reply keeps its bytes' ExchangeTests#aReplyOverTheByteBudgetIsRefused \
-  OutboundStream.java 'failExchange(ex.withApplication(application));' ''
+  OutboundStream.java 'failExchange(ex);' ''
 mutant 'bytes after a reply are collected' StreamBudgetTests#onlyOneReplyIsReadEvenIfTheStreamStaysOpen \
   OutboundStream.java 'this.callbackNotified || this.replyBuffer == null' 'this.replyBuffer == null'
 mutant 'a link starts a large frame before its greeting' LinkLimitsTests#aPeerWithoutTheKeyCannotStartALargeFrameOrStayConnected \

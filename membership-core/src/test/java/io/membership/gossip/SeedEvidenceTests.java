@@ -104,8 +104,8 @@ class SeedEvidenceTests {
 	@Test
 	@Verifies("startup-refusal")
 	void anotherApplicationAtAStaleAddressBlocksNoColdStart() {
-		// The hash of the application is lost if TCP delivers it after the refusal.
-		InternalSimulation.of(this.cluster.simulation()).splitWritesInto(1460);
+		// TCP can deliver the hash of the application apart from the refusal.
+		InternalSimulation.of(this.cluster.simulation()).splitWritesInto(4);
 		InetSocketAddress stale = established("billing", WRONG).address();
 		InetSocketAddress own = unusedAddress();
 		try (RecordedLog log = new RecordedLog(Arrival.class.getName())) {

@@ -4,8 +4,7 @@ import java.nio.ByteBuffer;
 
 /**
  * The plaintext bytes after a reply that describe its sender to a peer that cannot read
- * the reply. Other implementations stop reading before them. They are written together
- * with the reply, and a reader does not wait for them, because most peers send none.
+ * the reply. Other implementations stop reading before them.
  */
 public final class RefusalTrailer {
 

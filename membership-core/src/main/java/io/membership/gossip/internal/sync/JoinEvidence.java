@@ -106,7 +106,7 @@ public final class JoinEvidence {
 		String peer = Addresses.format(address);
 		Advice advice = RefusalAdvice.of(cause, peer, this.context.config());
 		if (cause instanceof FrameRefusedException refusal && RefusalAdvice.isMismatch(cause)) {
-			// The hash is missing whenever TCP delivers it apart from the refusal.
+			// The hash is missing if TCP delivers it long after the refusal.
 			boolean other = (refusal.application() == 0) ? is(address, Kind.OTHER_APPLICATION_REFUSES::equals)
 					: !this.context.isOwnApplication(refusal.application());
 			record(address, other ? Kind.OTHER_APPLICATION_REFUSES : Kind.OWN_APPLICATION_REFUSES, advice);

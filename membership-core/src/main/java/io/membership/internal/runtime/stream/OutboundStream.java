@@ -8,6 +8,7 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.IntConsumer;
 
 import io.membership.Addresses;
 import io.membership.internal.runtime.FrameRefusedException;
@@ -27,6 +28,9 @@ final class OutboundStream implements Connection.Listener {
 
 	private static final byte[] NO_REPLY = {};
 
+	/** Ends the wait for a trailer if the peer neither sends one nor closes. */
+	private static final long TRAILER_WAIT_NANOS = 500_000_000L;
+
 	private final StreamEngine engine;
 
 	private final InetSocketAddress remoteAddress;
@@ -39,13 +43,19 @@ final class OutboundStream implements Connection.Listener {
 
 	private final @Nullable FrameBuffer replyBuffer;
 
-	private final Cancellable timeoutTimer;
+	private Cancellable timeoutTimer;
 
 	private State state = State.CONNECTING;
 
 	private boolean callbackNotified;
 
 	private @Nullable Connection connection;
+
+	/** The last eight bytes that have arrived, which may end in a trailer. */
+	private long tail;
+
+	/** Ends an exchange whose reply has arrived, and that waits only for the trailer. */
+	private @Nullable IntConsumer pendingEnd;
 
 	/**
 	 * Creates a stream; the timeout starts now.
@@ -111,7 +121,15 @@ final class OutboundStream implements Connection.Listener {
 
 	@Override
 	public void onData(ByteBuffer data) {
-		int application = RefusalTrailer.read(data);
+		for (int i = Math.max(data.position(), data.limit() - Long.BYTES); i < data.limit(); i++) {
+			this.tail = (this.tail << Byte.SIZE) | Byte.toUnsignedLong(data.get(i));
+		}
+		if (this.pendingEnd != null) {
+			if (application() != 0) {
+				tryEndWait();
+			}
+			return;
+		}
 		byte[] frame;
 		try {
 			if (this.callbackNotified || this.replyBuffer == null) {
@@ -122,8 +140,11 @@ final class OutboundStream implements Connection.Listener {
 		catch (FrameRefusedException ex) {
 			if (ex.reason() == TransportDrop.BYTE_BUDGET) {
 				this.engine.errors.reportDrop(ex.reason(), this.remoteAddress);
+				failExchange(ex);
 			}
-			failExchange(ex.withApplication(application));
+			else {
+				endAfterTrailer((application) -> failExchange(ex.withApplication(application)));
+			}
 			return;
 		}
 		catch (Throwable ex) {
@@ -136,11 +157,42 @@ final class OutboundStream implements Connection.Listener {
 		}
 		if (this.callback.keepOpen(this::close)) {
 			this.state = State.KEPT_OPEN;
+			completeExchange(frame);
+			return;
 		}
-		else {
+		boolean hasTrailer = RefusalTrailer.read(ByteBuffer.wrap(frame)) != 0;
+		endAfterTrailer((application) -> {
 			close();
+			completeExchange(hasTrailer ? frame : RefusalTrailer.append(frame, application));
+		});
+	}
+
+	/**
+	 * TCP can deliver the trailer apart from the reply. Without it, a member that is
+	 * still searching would take any unreadable reply for its own application's refusal.
+	 * A peer that sends no trailer closes after its reply, which ends the wait.
+	 */
+	private void endAfterTrailer(IntConsumer end) {
+		if (application() != 0 || this.engine.handler().isEstablished()) {
+			end.accept(application());
+			return;
 		}
-		completeExchange(frame);
+		this.pendingEnd = end;
+		this.timeoutTimer.cancel();
+		this.timeoutTimer = this.engine.runtime.schedule(TRAILER_WAIT_NANOS, this::tryEndWait);
+	}
+
+	private boolean tryEndWait() {
+		IntConsumer end = this.pendingEnd;
+		this.pendingEnd = null;
+		if (end != null) {
+			end.accept(application());
+		}
+		return end != null;
+	}
+
+	private int application() {
+		return RefusalTrailer.read(ByteBuffer.allocate(Long.BYTES).putLong(0, this.tail));
 	}
 
 	@Override
@@ -159,6 +211,9 @@ final class OutboundStream implements Connection.Listener {
 
 	@Override
 	public void onClosed(@Nullable IOException cause) {
+		if (tryEndWait()) {
+			return;
+		}
 		failExchange((cause != null) ? cause
 				: new EOFException(Addresses.format(this.remoteAddress) + " closed the connection before "
 						+ ((this.replyBuffer == null) ? "the whole frame was written"
@@ -167,6 +222,7 @@ final class OutboundStream implements Connection.Listener {
 
 	/** Fails the exchange because the transport is being closed. */
 	void abort() {
+		this.pendingEnd = null;
 		failExchange(new IOException("the transport has been closed"));
 	}
 

@@ -61,11 +61,11 @@ class RefusalReplyTests {
 	@MethodSource("mismatches")
 	void anEstablishedMemberRefusesWithItsApplication(UnaryOperator<MemberlistConfig> seedSettings,
 			UnaryOperator<MemberlistConfig> ownSettings, WireDrop reason, String advice) {
-		// The hash of the application is lost if TCP delivers it after the refusal.
-		InternalSimulation.of(this.cluster.simulation()).splitWritesInto(1460);
+		// TCP can deliver the hash of the application apart from the refusal.
+		InternalSimulation.of(this.cluster.simulation()).splitWritesInto(4);
 		SimulatedMember seed = start("seed", seedSettings);
 		this.cluster.advance(Duration.ofSeconds(15));
-		SimulatedMember joining = start("joining", ownSettings);
+		SimulatedMember joining = start("joining", (config) -> withSeed(ownSettings.apply(config), "10.0.0.99:7946"));
 		IOException failure = join(joining, seed);
 		assertThat(RefusalAdvice.isMismatch(failure)).as("%s", failure).isTrue();
 		assertThat(((FrameRefusedException) failure).application()).isEqualTo(NodeContext.hashApplication("seed"));

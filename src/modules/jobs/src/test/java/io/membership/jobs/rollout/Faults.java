@@ -87,14 +87,12 @@ final class Faults {
 		seeds.replace(addresses, listsNew);
 		Duration length = withinGrace();
 		begin("the seeds list " + description + (listsNew ? " and the new instances" : ""), length, seeds::restore);
-		this.deployment.oracle.onSeedsHidden(length);
 	}
 
 	void failLookups(Duration length) {
 		Seeds seeds = this.deployment.seeds;
 		seeds.setFailing(true);
 		begin("the lookups fail", length, () -> seeds.setFailing(false));
-		this.deployment.oracle.onSeedsHidden(length);
 		this.deployment.oracle.onWaitImposed(length);
 	}
 

@@ -65,10 +65,6 @@ final class Oracle {
 	/** Instances that start before this time may fail. */
 	private Duration excusedUntil = Duration.ZERO;
 
-	private final List<String> foreignSeeds = new ArrayList<>();
-
-	private Duration seedsHiddenUntil = Duration.ZERO;
-
 	private boolean coldStart;
 
 	private Duration disturbedFrom = Duration.ZERO;
@@ -119,9 +115,7 @@ final class Oracle {
 	void onFailed(Instance instance, Throwable failure) {
 		this.story.add(instance + " fails to start");
 		Duration start = this.startTimes.get(instance);
-		boolean misattributed = start.compareTo(this.seedsHiddenUntil) < 0
-				&& this.foreignSeeds.stream().anyMatch(failure.toString()::contains);
-		boolean excused = this.orphans.contains(instance) || start.compareTo(this.excusedUntil) < 0 || misattributed;
+		boolean excused = this.orphans.contains(instance) || start.compareTo(this.excusedUntil) < 0;
 		require(instance.mismatched || excused, instance + " has failed to start: " + failure);
 	}
 
@@ -135,19 +129,6 @@ final class Oracle {
 	 */
 	void onLockedOut(Duration length) {
 		this.excusedUntil = this.cluster.now().plus(length);
-	}
-
-	void onForeignSeedAdded(SimulatedMember foreign) {
-		this.foreignSeeds.add(foreign.joinAddress());
-	}
-
-	/**
-	 * Excuses a failure because of a foreign seed that was hidden for most of the search.
-	 * The simulator splits even the smallest write, so the few refusals that are left can
-	 * all lose the trailer that names their application.
-	 */
-	void onSeedsHidden(Duration length) {
-		this.seedsHiddenUntil = this.cluster.now().plus(length);
 	}
 
 	void onAcknowledged(int key) {

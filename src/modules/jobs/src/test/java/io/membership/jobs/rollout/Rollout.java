@@ -72,7 +72,6 @@ final class Rollout {
 			SimulatedMember foreign = this.neighbors.startForeign();
 			this.story.add(foreign + " stays among the seeds");
 			this.deployment.seeds.addForGood(foreign.address());
-			this.deployment.oracle.onForeignSeedAdded(foreign);
 		}
 		if (this.dice.oneIn(6)) {
 			this.neighbors.startPlainAtForeignSeed();
