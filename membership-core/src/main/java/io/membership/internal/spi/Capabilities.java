@@ -1,5 +1,7 @@
 package io.membership.internal.spi;
 
+import io.membership.gossip.Member;
+import io.membership.gossip.internal.DefaultMember;
 import io.membership.internal.wire.Message;
 
 /**
@@ -11,6 +13,11 @@ import io.membership.internal.wire.Message;
  * @param links whether it accepts links
  */
 public record Capabilities(String name, long runId, boolean channels, boolean links) {
+
+	/** Returns those of a member that the gossip layer has returned. */
+	public static Capabilities of(Member member) {
+		return of(((DefaultMember) member).state());
+	}
 
 	public static Capabilities of(Message.NodeState state) {
 		int flags = state.extensions();

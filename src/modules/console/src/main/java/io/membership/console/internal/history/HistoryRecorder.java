@@ -14,6 +14,7 @@ import io.membership.MemberStatus;
 import io.membership.Subscription;
 import io.membership.cluster.Cluster;
 import io.membership.cluster.SerfEvent;
+import io.membership.internal.spi.Capabilities;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.Secrets;
 import io.membership.spring.internal.spi.LocalNode;
@@ -135,7 +136,9 @@ final class HistoryRecorder {
 			end = member.since().plus(DISCOVERY);
 			this.discoveryEnd = end;
 		}
-		return member.since().isBefore(end);
+		// A run's ID is its start time, so a peer with a larger one has really joined.
+		long run = memberlist.gossipMember(member.name()).map((peer) -> Capabilities.of(peer).runId()).orElse(0L);
+		return member.since().isBefore(end) && run <= memberlist.runId();
 	}
 
 	private static @Nullable String maskedPayloadOf(SerfEvent.User event) {

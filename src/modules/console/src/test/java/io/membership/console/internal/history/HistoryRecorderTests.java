@@ -74,6 +74,20 @@ class HistoryRecorderTests {
 	}
 
 	@Test
+	void aPeerThatStartsLaterHasJoinedEvenIfItIsTheFirst() {
+		SimulatedCluster world = SimulatedCluster.of(1).start();
+		SimulatedMember member = world.members().get(0);
+		ClusterHistory history = new ClusterHistory();
+		HistoryRecorder recorder = new HistoryRecorder(history, new LocalNode(member.cluster()), member.cluster());
+		world.advance(Duration.ofSeconds(1));
+		world.await(world.start("later").join(member));
+		world.advance(Duration.ofSeconds(10));
+		recorder.close();
+		assertThat(history.entriesAfter(0)).map((entry) -> entry.member() + " " + entry.kind())
+			.containsExactly("later joined");
+	}
+
+	@Test
 	void aLostQuorumIsNotExplainedWithNumbersThatSuffice() {
 		ClusterHistory history = new ClusterHistory();
 		CoordinationRecorder recorder = new CoordinationRecorder(history);
