@@ -48,7 +48,9 @@ class NameConflictInteropTests {
 		SerfAgent agent = this.cluster.agent("twin", Map.of("start_join", List.of(this.cluster.red().address())));
 		agent.start();
 		this.cluster.awaitStatus(this.cluster.all(), agent, "alive");
-		SpringApp app = this.cluster.app("twin", Map.of("membership.join", this.cluster.one().address()));
+		// With service discovery, the startup would wait until the name is regained.
+		SpringApp app = this.cluster.app("twin",
+				Map.of("membership.join", this.cluster.one().address(), "membership.services.enabled", false));
 		app.start();
 		eventually(() -> {
 			JsonNode health = app.health().at("/components/cluster");
