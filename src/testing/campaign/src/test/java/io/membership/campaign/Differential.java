@@ -41,7 +41,7 @@ final class Differential {
 			List<String> worse = defaults.worseThan(plain);
 			if (take == 0) {
 				worse.forEach((measure) -> exceptions.put(measure, 0));
-				if (canOverflowAListener(Scenario.of(variant)) || canOverflowARelay(Scenario.of(variant))) {
+				if (canOverflowAListener(Scenario.of(variant)) || canOverflowTheEventBuffer(Scenario.of(variant))) {
 					exceptions.remove(Outcome.LOSS);
 					// the percentile ranks a lost message as a late one
 					exceptions.remove(Outcome.DELAY);
@@ -69,14 +69,14 @@ final class Differential {
 	}
 
 	/**
-	 * With the campaign's small memory budget, a burst overflows the gossip queues, and
-	 * members that depend on relays lose more of it if the others get it sooner.
+	 * After a partition, a member gets only the user events that are still in a peer's
+	 * buffer. It therefore loses more of a burst if the other side has sent faster.
 	 */
-	private static boolean canOverflowARelay(Scenario scenario) {
+	private static boolean canOverflowTheEventBuffer(Scenario scenario) {
 		return scenario.episodes()
 			.stream()
-			.anyMatch((episode) -> episode.load() != null
-					&& episode.faults().containsAll(List.of(Fault.ONE_WAY, Fault.RATE_LIMIT)));
+			.anyMatch((episode) -> episode.load() != null && episode.load().kind == MessageKind.EVENT
+					&& episode.faults().stream().anyMatch(Fault::canPartition));
 	}
 
 }

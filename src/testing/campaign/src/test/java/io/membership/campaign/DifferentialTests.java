@@ -23,8 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Each scenario runs with the defaults, and again without direct copies and the exit
  * watch. The defaults must not lose or repeat more messages, cause more false failures,
  * or be clearly slower at the 99th percentile. Loss and delay are not compared if a burst
- * meets a blocked listener with a small queue, or both a broken and a rate-limited link,
- * because the defaults lose more in those cases.
+ * meets a blocked listener with a small queue, or a burst of user events meets a
+ * partition. A queue or a buffer overflows then, so the faster side loses more.
  */
 class DifferentialTests {
 

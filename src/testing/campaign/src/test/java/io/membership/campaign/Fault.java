@@ -103,7 +103,7 @@ enum Fault {
 	FORGET(Operations::forget),
 	/** A member restarts with other protocol versions. */
 	OTHER_VERSION(Operations::otherVersion),
-	/** The keys of the cluster are rotated. */
+	/** The keys of the cluster are rotated, half of the time during a partition. */
 	KEY_ROTATION(Operations::keyRotation),
 	/** The disk of a member is full. */
 	FULL_DISK(ProcessFaults::fullDisk, true),
@@ -132,6 +132,8 @@ enum Fault {
 
 	private static final Set<Fault> HOSTILE = EnumSet.of(POISON, REPLAY, FLOOD);
 
+	private static final Set<Fault> PARTITIONS = EnumSet.of(PARTITION, FLAPPING_HALVES, FLAPPING_BRIDGE, KEY_ROTATION);
+
 	private final Consumer<ActiveFault> strike;
 
 	private final boolean calm;
@@ -148,6 +150,11 @@ enum Fault {
 	/** Whether the fault must not make any member accuse one that has no fault. */
 	boolean isCalm() {
 		return this.calm;
+	}
+
+	/** Whether the fault can split the cluster into parts that have no contact. */
+	boolean canPartition() {
+		return PARTITIONS.contains(this);
 	}
 
 	void strike(ActiveFault fault) {
