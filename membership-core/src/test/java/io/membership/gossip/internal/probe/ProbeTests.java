@@ -280,19 +280,26 @@ class ProbeTests {
 	}
 
 	/**
-	 * The confirmations leave 200 ms of the four seconds, in which no regular ping is
-	 * due.
+	 * The suspicion lasts four seconds, and an ack takes 300 ms. With a probe timeout of
+	 * 500 ms, no regular ping is due after the confirmations. With 650 ms, one is due at
+	 * 3.9 s, which is too late.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "true, SUSPECT", "false, FAILED" })
-	void anUnhealthyMemberPingsASuspectWhoseConfirmationsComeJustBeforeTheTimeout(boolean answers,
-			MemberStatus status) {
+	@CsvSource({ "500, 3780, true, SUSPECT", "500, 3780, false, FAILED", "650, 3290, true, SUSPECT",
+			"650, 3290, false, FAILED" })
+	void anUnhealthyMemberPingsASuspectWhoseConfirmationsComeJustBeforeTheTimeout(int probeTimeoutMillis,
+			int confirmedAfterMillis, boolean answers, MemberStatus status) {
+		restart((config) -> config.withProbe((probe) -> probe.withTimeout(Duration.ofMillis(probeTimeoutMillis))));
 		helpers(3);
 		targetIsSilent();
 		targetJoins();
 		untilSuspected();
 		worsenHealthBy(4);
-		this.cluster.advance(Duration.ofMillis(3780));
+		this.cluster.advance(Duration.ofMillis(confirmedAfterMillis));
+		Duration latency = Duration.ofMillis(300);
+		this.cluster.simulation()
+			.network()
+			.link(this.target.address, this.a.address(), LinkConditions.GOOD.withLatency(latency, latency));
 		this.target.acks = answers;
 		this.helpers.forEach((helper) -> helper.tell(this.a, helper.suspect("target", 1)));
 		this.cluster.advance(INTERVAL);
