@@ -69,8 +69,8 @@ final class Differential {
 	}
 
 	/**
-	 * After a partition, a member gets only the user events that are still in a peer's
-	 * buffer. It therefore loses more of a burst if the other side has sent faster.
+	 * After a partition, a member gets only the user events that still fit into the event
+	 * buffer. The loss therefore depends on how many were published in the meantime.
 	 */
 	private static boolean canOverflowTheEventBuffer(Scenario scenario) {
 		return scenario.episodes()

@@ -16,15 +16,15 @@ import org.slf4j.LoggerFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The defaults are never worse than plain gossip. {@code -Dcampaign.seeds} and
+ * The defaults are no worse than plain gossip. {@code -Dcampaign.seeds} and
  * {@code -Dcampaign.start} choose the seeds, and {@code -Dcampaign.seed} plays one, as in
  * {@link CampaignTests}.
  * <p>
  * Each scenario runs with the defaults, and again without direct copies and the exit
  * watch. The defaults must not lose or repeat more messages, cause more false failures,
- * or be clearly slower at the 99th percentile. Loss and delay are not compared if a burst
- * meets a blocked listener with a small queue, or a burst of user events meets a
- * partition. A queue or a buffer overflows then, so the faster side loses more.
+ * or be clearly slower at the 99th percentile. Loss and delay are not compared if an
+ * episode's load can overflow the small queue of a blocked listener, or the event buffer
+ * during a partition. The defaults can lose more in those cases.
  */
 class DifferentialTests {
 
