@@ -61,8 +61,7 @@ class ClusterPropertiesTests {
 		ClusterConfig defaults = ClusterConfig.of(GOSSIP);
 		assertThat(SettingsOf.leftAt(defaults, config)).filteredOn((setting) -> !setting.startsWith("memberlist."))
 			.containsExactlyInAnyOrder("members.reconnectTimeoutOverride", "members.reapInterval",
-					"members.recentIntentTimeout", "broadcasts.checkInterval", "broadcasts.depthWarning",
-					"broadcasts.maxDepth", "broadcasts.minDepth", "leave.broadcastTimeout", "leave.propagateDelay");
+					"members.recentIntentTimeout", "leave.broadcastTimeout", "leave.propagateDelay");
 	}
 
 	@ParameterizedTest
