@@ -47,7 +47,7 @@ mutant 'an indirect ping stays counted' HostileTrafficTests#aReplayedIndirectPin
 mutant 'an indirect ping keeps its handler' HostileTrafficTests#aReplayedIndirectPingIsServedOnlyUpToALimitInEachProbeTimeout \
   Pinger.java $'this.acks.remove(sequence)) {\n\t\t\t\ttimedOut' 'true) { timedOut'
 mutant 'a listener queues any number of events' MailboxTests#aFullMailboxDropsAndCountsAnEventWithoutAKey \
-  MergingQueue.java 'this.size < this.limits.events()' 'true'
+  MergingQueue.java 'size() < this.limits.events()' 'true'
 mutant 'a listener queues any number of bytes' MailboxTests#theBytesOfQueuedEventsAreBounded \
   MergingQueue.java '<= this.limits.bytes()' '>= 0'
 mutant 'a delivered event keeps its bytes' MailboxTests#theBytesOfQueuedEventsAreBounded \
