@@ -180,12 +180,6 @@ public interface Message {
 		 */
 		public static final int CAPABILITY_RECIPIENT_CHECK = 16;
 
-		/**
-		 * Capability: accepts updates of job reports. Members of 28410fc20 send whole
-		 * reports while a peer lacks it.
-		 */
-		public static final int CAPABILITY_JOB_UPDATES = 8;
-
 		/** Capability: reliable topics and state channels. */
 		public static final int CAPABILITY_CHANNELS = 4;
 

@@ -133,7 +133,7 @@ public final class LocalMember {
 
 	private int extensionFlags() {
 		// A proxy that removes the label finds it only at the start of a stream.
-		return Message.Alive.CAPABILITY_RECIPIENT_CHECK | Message.Alive.CAPABILITY_JOB_UPDATES
+		return Message.Alive.CAPABILITY_RECIPIENT_CHECK
 				| (this.context.config().transport().skipInboundLabelCheck() ? 0 : Message.Alive.CAPABILITY_LINKS)
 				| (this.supportsChannels ? Message.Alive.CAPABILITY_CHANNELS : 0)
 				| (this.context.config().probe().exitWatch() ? Message.Alive.CAPABILITY_EXIT_WATCH : 0);

@@ -171,9 +171,7 @@ final class Handover {
 		failRound("it was closed");
 	}
 
-	/** The member's next process may run 28410fc20, which serves any request. */
 	void onMemberGone(String member) {
-		this.cursorsByExchange.keySet().removeIf((exchange) -> this.search.owns(exchange, member));
 		this.search.onMemberGone(member);
 	}
 
