@@ -6,7 +6,6 @@ import java.util.List;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
-import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -18,8 +17,12 @@ class ClusterCoalescingTests {
 
 	private final SimulatedCluster world = SimulatedCluster.of(0).seed(22).start();
 
-	private final SimulatedMember patient = this.world.start("patient", (config) -> config
-		.withEvents((events) -> events.withCoalescing((coalescing) -> DefaultCoalescing.agent())));
+	private final SimulatedMember patient = this.world.start("patient",
+			(config) -> config.withEvents(
+					(events) -> events.withCoalescing((coalescing) -> coalescing.withMemberPeriod(Duration.ofSeconds(3))
+						.withMemberQuiescentPeriod(Duration.ofSeconds(1))
+						.withUserPeriod(Duration.ofSeconds(3))
+						.withUserQuiescentPeriod(Duration.ofSeconds(1)))));
 
 	@Test
 	void membersThatJoinTogetherProduceOneEventAndNothingIsReportedTwice() {

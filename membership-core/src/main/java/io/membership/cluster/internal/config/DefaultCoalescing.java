@@ -20,16 +20,6 @@ public abstract class DefaultCoalescing implements Coalescing, SettingRules.Grou
 			.build();
 	}
 
-	/** The periods that the {@code serf} agent uses. */
-	public static Coalescing agent() {
-		return ImmutableCoalescing.builder()
-			.memberPeriod(Duration.ofSeconds(3))
-			.memberQuiescentPeriod(Duration.ofSeconds(1))
-			.userPeriod(Duration.ofSeconds(3))
-			.userQuiescentPeriod(Duration.ofSeconds(1))
-			.build();
-	}
-
 	@Override
 	public void check() {
 		SettingRules.requireNotNegative("events.coalesce.member-period", memberPeriod());

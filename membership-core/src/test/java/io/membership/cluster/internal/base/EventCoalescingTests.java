@@ -29,7 +29,11 @@ class EventCoalescingTests {
 
 	private final List<String> passed = new ArrayList<>();
 
-	private EventCoalescing stage = stage(DefaultCoalescing.agent());
+	private EventCoalescing stage = stage(DefaultCoalescing.off()
+		.withMemberPeriod(Duration.ofSeconds(3))
+		.withMemberQuiescentPeriod(Duration.ofSeconds(1))
+		.withUserPeriod(Duration.ofSeconds(3))
+		.withUserQuiescentPeriod(Duration.ofSeconds(1)));
 
 	@Test
 	void withoutAPeriodEveryEventIsDeliveredImmediately() {

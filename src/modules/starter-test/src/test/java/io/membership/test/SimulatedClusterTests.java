@@ -9,7 +9,6 @@ import java.util.Map;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.SerfEvent;
-import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
@@ -70,7 +69,10 @@ class SimulatedClusterTests {
 	void coalescedEventsHaveArrivedWhenTheMembersAgree() {
 		SimulatedCluster cluster = SimulatedCluster.of(3)
 			.settings((config) -> config
-				.withEvents((events) -> events.withCoalescing((off) -> DefaultCoalescing.agent())))
+				.withEvents((events) -> events.withCoalescing((off) -> off.withMemberPeriod(Duration.ofSeconds(3))
+					.withMemberQuiescentPeriod(Duration.ofSeconds(1))
+					.withUserPeriod(Duration.ofSeconds(3))
+					.withUserQuiescentPeriod(Duration.ofSeconds(1)))))
 			.start();
 		cluster.member(3).crash();
 		cluster.awaitAgreement(MINUTE);

@@ -12,7 +12,6 @@ import io.membership.ClusterMember;
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
 import io.membership.cluster.SerfEvent;
-import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.gossip.Member;
 import io.membership.gossip.internal.DefaultMember;
 import io.membership.internal.spi.InternalCluster;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class EventLists implements Checker {
 
 	/** How long coalescing may hold an event back, with room for a drifting clock. */
-	private static final long HELD_BACK = 2 * DefaultCoalescing.agent().memberPeriod().toNanos();
+	private static final long HELD_BACK = 2 * Settings.AGENT_COALESCING.memberPeriod().toNanos();
 
 	private final CampaignCluster cluster;
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 import io.membership.cluster.ClusterConfig;
+import io.membership.cluster.EventsConfig.Coalescing;
 import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.gossip.MemberlistConfig;
 
@@ -27,6 +28,13 @@ import io.membership.gossip.MemberlistConfig;
 record Settings(Preset preset, String label, boolean compression, boolean immediate, int packetBytes, Duration pushPull,
 		Duration seedsEvery, boolean coalescing, boolean replay, boolean encrypted, boolean snapshots,
 		int queueCapacity, long memory) {
+
+	/** The periods that the {@code serf} agent uses. */
+	static final Coalescing AGENT_COALESCING = DefaultCoalescing.off()
+		.withMemberPeriod(Duration.ofSeconds(3))
+		.withMemberQuiescentPeriod(Duration.ofSeconds(1))
+		.withUserPeriod(Duration.ofSeconds(3))
+		.withUserQuiescentPeriod(Duration.ofSeconds(1));
 
 	/** Timing of the protocol. */
 	enum Preset {
@@ -73,7 +81,7 @@ record Settings(Preset preset, String label, boolean compression, boolean immedi
 				.withSeeds((seeds) -> seeds.withRetry((retry) -> retry.withInterval(this.seedsEvery))))
 			.withEvents((events) -> events.withReplayOnJoin(this.replay)
 				.withQueueCapacity(this.queueCapacity)
-				.withCoalescing((none) -> this.coalescing ? DefaultCoalescing.agent() : none));
+				.withCoalescing((none) -> this.coalescing ? AGENT_COALESCING : none));
 	}
 
 }

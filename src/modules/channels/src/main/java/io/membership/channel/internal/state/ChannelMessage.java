@@ -117,10 +117,6 @@ sealed interface ChannelMessage {
 
 		static final long NO_PREVIOUS = 0;
 
-		Request(String channel, String sender, long exchange, boolean hasCopy) {
-			this(channel, sender, exchange, hasCopy, NO_PREVIOUS);
-		}
-
 	}
 
 	/**

@@ -81,7 +81,8 @@ class ChannelMemoryTests {
 
 	private void requestDifference(State state) {
 		String name = state.channel.name();
-		deliver(state, new ChannelMessage.Request(name, "peer", ++this.exchange, false));
+		deliver(state,
+				new ChannelMessage.Request(name, "peer", ++this.exchange, false, ChannelMessage.Request.NO_PREVIOUS));
 		deliver(state, new ChannelMessage.Difference(name, "peer", this.exchange, false, new byte[0], new byte[0]));
 	}
 
@@ -266,7 +267,8 @@ class ChannelMemoryTests {
 		for (int i = 0; i < times; i++) {
 			for (State state : states) {
 				String name = state.channel.name();
-				deliver(state, new ChannelMessage.Request(name, "peer", ++this.exchange, false));
+				deliver(state, new ChannelMessage.Request(name, "peer", ++this.exchange, false,
+						ChannelMessage.Request.NO_PREVIOUS));
 				deliver(state, new ChannelMessage.Difference(name, "peer", this.exchange, false, new byte[DIGEST_BYTES],
 						new byte[1]));
 			}

@@ -473,7 +473,9 @@ class StateChannelTests {
 		target.digestPadding = " ".repeat(onLink ? 100_000 : 0);
 		MemberlistMetrics metrics = InternalMemberlist.of(target.cluster.memberlist()).metrics();
 		byte[] recorded = ChannelMessage
-			.encode(onLink ? new ChannelMessage.Request(target.channel.name(), "n1", 7, false)
+			.encode(onLink
+					? new ChannelMessage.Request(target.channel.name(), "n1", 7, false,
+							ChannelMessage.Request.NO_PREVIOUS)
 					: new ChannelMessage.Summary(target.channel.name(), "n1", 7, new byte[0]))
 			.body();
 		for (int round = 0; round < 2; round++) {

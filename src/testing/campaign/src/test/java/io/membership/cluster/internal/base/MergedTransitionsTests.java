@@ -1,5 +1,6 @@
 package io.membership.cluster.internal.base;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import io.membership.MemberStatus;
 import io.membership.campaign.MemberTransitions;
 import io.membership.campaign.MemberTransitions.Condition;
 import io.membership.campaign.MemberTransitions.Transition;
+import io.membership.cluster.EventsConfig.Coalescing;
 import io.membership.cluster.SerfEvent.MembersChanged;
 import io.membership.cluster.internal.config.DefaultCoalescing;
 import io.membership.gossip.internal.delegate.Notice;
@@ -31,6 +33,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class MergedTransitionsTests {
 
+	private static final Coalescing PERIODS = DefaultCoalescing.off()
+		.withMemberPeriod(Duration.ofSeconds(3))
+		.withMemberQuiescentPeriod(Duration.ofSeconds(1));
+
 	private static final Set<Transition> ORDINARY = MemberTransitions.requiring(Condition.ALWAYS, Condition.SERF);
 
 	private static final int MAX_MERGED = 4;
@@ -43,10 +49,10 @@ class MergedTransitionsTests {
 		NodeRuntime runtime = InternalMembership.of(cluster.member(1).cluster()).runtime();
 		forEachSeries((before, series) -> {
 			List<MembersChanged> delivered = new ArrayList<>();
-			EventCoalescing coalescing = new EventCoalescing(runtime, DefaultCoalescing.agent(),
+			EventCoalescing coalescing = new EventCoalescing(runtime, PERIODS,
 					(event) -> delivered.add((MembersChanged) event));
 			pathTo(before).forEach((step) -> coalescing.put(toEvent(step)));
-			cluster.advance(DefaultCoalescing.agent().memberPeriod());
+			cluster.advance(PERIODS.memberPeriod());
 			delivered.clear();
 			series.forEach((step) -> coalescing.put(toEvent(step)));
 			coalescing.close();
