@@ -3,10 +3,11 @@ package io.membership.gossip;
 import java.time.Duration;
 import java.util.List;
 
-import io.membership.gossip.internal.MemberlistMetrics.Counter;
-import io.membership.internal.spi.InternalMemberlist;
+import ch.qos.logback.classic.Level;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Several processes end at the same time, and the others learn of it soon. */
 class SimultaneousCrashTests {
+
+	@AutoClose
+	private final RecordedLog log = new RecordedLog("io.membership.gossip.internal.probe.SuspicionPolicy", Level.WARN);
 
 	/** Members, crashes among them, and the seconds until every survivor knows. */
 	@ParameterizedTest
@@ -28,9 +32,7 @@ class SimultaneousCrashTests {
 			cluster.advance(Duration.ofMillis(5000 + 47 * seed));
 			members.subList(size - crashes, size).forEach(SimulatedMember::crash);
 			cluster.await("the survivors agree", cluster::agreed, Duration.ofSeconds(seconds));
-			assertThat(cluster.running()).allSatisfy((member) -> assertThat(
-					InternalMemberlist.of(member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES))
-				.isZero());
+			assertThat(localFaultWarnings()).isZero();
 		}
 	}
 
@@ -42,10 +44,12 @@ class SimultaneousCrashTests {
 			cluster.simulation().network().refuseConnections(false);
 			members.subList(3, 6).forEach(SimulatedMember::crash);
 			cluster.await("the survivors agree", cluster::agreed, Duration.ofSeconds(40));
-			assertThat(cluster.running()).allSatisfy((member) -> assertThat(
-					InternalMemberlist.of(member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES))
-				.isZero());
+			assertThat(localFaultWarnings()).isZero();
 		}
+	}
+
+	private long localFaultWarnings() {
+		return this.log.messages().stream().filter((line) -> line.startsWith("Several members do not respond")).count();
 	}
 
 }

@@ -419,11 +419,6 @@ public final class MemberlistMetrics {
 		STALLS,
 		/** Suspicions suppressed or extended because the local member was unhealthy. */
 		ACCUSATIONS_SUPPRESSED,
-		/**
-		 * Times that the local member stopped suspecting peers because too many were
-		 * unresponsive.
-		 */
-		ACCUSATION_BRAKES,
 		/** Push/pull exchanges started by this member that succeeded. */
 		PUSH_PULLS,
 		/** Push/pull exchanges started by this member that failed. */

@@ -410,7 +410,6 @@ public final class Mailbox<E> {
 		}
 		// Clear the interrupt status, so that it does not affect the next delivery.
 		Thread.interrupted();
-		this.metrics.recordDelivered(1);
 	}
 
 }

@@ -4,14 +4,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Metrics of one or more mailboxes: pending, delivered, merged and dropped events.
- * Counters are monotonic. Every method may be called from any thread and never blocks.
+ * Metrics of one or more mailboxes: pending, merged and dropped events. Counters are
+ * monotonic. Every method may be called from any thread and never blocks.
  */
 public final class MailboxMetrics {
 
 	private final AtomicInteger depth = new AtomicInteger();
-
-	private final AtomicLong delivered = new AtomicLong();
 
 	private final AtomicLong merged = new AtomicLong();
 
@@ -25,14 +23,6 @@ public final class MailboxMetrics {
 	 */
 	public int depth() {
 		return this.depth.get();
-	}
-
-	/**
-	 * Returns the number of events delivered to receivers, including those for which the
-	 * receiver threw an exception.
-	 */
-	public long delivered() {
-		return this.delivered.get();
 	}
 
 	/**
@@ -60,10 +50,6 @@ public final class MailboxMetrics {
 
 	void adjustDepth(int change) {
 		this.depth.addAndGet(change);
-	}
-
-	void recordDelivered(int count) {
-		this.delivered.addAndGet(count);
 	}
 
 	void recordMerged(int count) {

@@ -99,7 +99,6 @@ class MailboxTests {
 		assertThat(this.work).as("one task at a time").hasSize(1);
 		catchUp();
 		assertThat(this.received).containsExactly("x", "k:0>1", "y");
-		assertThat(this.figures.delivered()).isEqualTo(3);
 		assertThat(this.figures.depth()).isZero();
 	}
 
@@ -300,7 +299,6 @@ class MailboxTests {
 		catchUp();
 		assertThat(this.received).containsExactly("x");
 		assertThat(this.figures.errors()).isOne();
-		assertThat(this.figures.delivered()).isEqualTo(2);
 	}
 
 	@Test
@@ -387,6 +385,7 @@ class MailboxTests {
 		Map<String, Integer> known = new ConcurrentHashMap<>();
 		List<String> wrong = Collections.synchronizedList(new ArrayList<>());
 		AtomicInteger inside = new AtomicInteger();
+		AtomicInteger delivered = new AtomicInteger();
 		ExecutorService threads = Executors.newCachedThreadPool();
 		try {
 			Mailbox<Event> shared = new Mailbox<>("test", (event) -> {
@@ -398,6 +397,7 @@ class MailboxTests {
 					wrong.add(known.get(key) + " before " + event);
 				}
 				known.put(key, event.to());
+				delivered.incrementAndGet();
 				inside.decrementAndGet();
 			}, threads, Limits.of(8), new ByKey(), counted, new RunningListeners(), () -> 0L);
 			List<Future<?>> puts = keys.stream().<Future<?>>map((key) -> threads.submit(() -> {
@@ -418,7 +418,7 @@ class MailboxTests {
 			threads.shutdown();
 		}
 		assertThat(wrong).isEmpty();
-		assertThat(counted.delivered() + counted.merged() + counted.dropped()).isEqualTo(4L * steps);
+		assertThat(delivered.get() + counted.merged() + counted.dropped()).isEqualTo(4L * steps);
 	}
 
 	private Mailbox<Event> mailbox(Limits limits) {

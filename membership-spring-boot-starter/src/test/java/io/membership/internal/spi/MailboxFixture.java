@@ -8,7 +8,6 @@ public final class MailboxFixture {
 
 	/** Counts everything but drops, which have a reason of their own. */
 	public static void countEverything(MailboxMetrics figures) {
-		figures.recordDelivered(1);
 		figures.recordMerged(1);
 		figures.recordFailure();
 	}

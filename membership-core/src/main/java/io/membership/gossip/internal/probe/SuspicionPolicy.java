@@ -117,7 +117,6 @@ public final class SuspicionPolicy {
 
 	private void assumeLocalFault(NodeRecord target) {
 		this.awareness.setWorstScore();
-		this.context.metrics().increment(Counter.ACCUSATION_BRAKES);
 		logger.warn("Several members do not respond, most recently {}. This member may be cut off from them, "
 				+ "so it delays further suspicions", target.describe());
 	}

@@ -3,6 +3,7 @@ package io.membership.gossip.internal.state;
 import java.time.Duration;
 import java.util.List;
 
+import ch.qos.logback.classic.Level;
 import io.membership.gossip.Memberlists;
 import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.SuspicionOutcome;
@@ -10,6 +11,8 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +23,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SuspicionLimiterTests {
 
 	private static final long LONGEST = 1000;
+
+	@AutoClose
+	private final RecordedLog log = new RecordedLog("io.membership.gossip.internal.probe.SuspicionPolicy", Level.WARN);
 
 	@ParameterizedTest
 	@ValueSource(ints = { 4, 10, 30, 1000 })
@@ -90,8 +96,7 @@ class SuspicionLimiterTests {
 	void aMemberThatReceivesNothingAccusesThreeOthersAndThenLowersItsOwnHealth() {
 		Deaf braked = new Deaf(10);
 		assertThat(braked.suspicions()).isLessThanOrEqualTo(3);
-		assertThat(InternalMemberlist.of(braked.member.memberlist()).metrics().count(Counter.ACCUSATION_BRAKES))
-			.isPositive();
+		assertThat(localFaultWarnings()).isPositive();
 		assertThat(braked.member.memberlist().healthScore()).isEqualTo(7);
 		assertThat(braked.refutations()).isLessThanOrEqualTo(3);
 		Deaf unbraked = new Deaf(100);
@@ -120,8 +125,11 @@ class SuspicionLimiterTests {
 		cluster.simulation().network().refuseConnections(false);
 		members.subList(1, 8).forEach(SimulatedMember::crash);
 		cluster.await("it knows that it is alone", cluster::agreed, Duration.ofMinutes(3));
-		assertThat(InternalMemberlist.of(members.get(0).memberlist()).metrics().count(Counter.ACCUSATION_BRAKES))
-			.isEqualTo(1);
+		assertThat(localFaultWarnings()).isEqualTo(1);
+	}
+
+	private long localFaultWarnings() {
+		return this.log.messages().stream().filter((line) -> line.startsWith("Several members do not respond")).count();
 	}
 
 	/** A member of a cluster of 20 that sends, but hears nothing for 45 seconds. */

@@ -9,7 +9,6 @@ import java.util.stream.LongStream;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import io.membership.catalog.CatalogCluster.Node;
-import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecord;
@@ -19,7 +18,9 @@ import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
+import io.membership.testing.RecordedLog;
 import io.membership.testing.Verifies;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CatalogLawTests {
 
 	private static final CatalogConfig.Limits LIMITS = CatalogConfig.Limits.DEFAULT;
+
+	@AutoClose
+	private final RecordedLog overflow = new RecordedLog("io.membership.catalog.internal.replica.CatalogOverflow");
 
 	@Property
 	void membersWithTheSameUpdatesAgreeAfterComparingTheirRecords(FuzzedDataProvider data) {
@@ -124,7 +128,7 @@ class CatalogLawTests {
 		cluster.world.advance(Duration.ofMinutes(3));
 		assertThat(InternalCluster.of(reader.cluster).memory().share(MemoryBudget.Use.SERVICES).used())
 			.isBetween(limit - 10_000, limit);
-		assertThat(reader.services.metrics().count(Counter.UPDATES_OVER_LIMIT)).isPositive();
+		assertThat(this.overflow.messages()).anyMatch((line) -> line.startsWith("Services are missing"));
 		assertThat(reader.services.catalog().services()).hasSizeBetween(50, 130).contains("small");
 
 		// services that come later have room as long as their owner has few
@@ -147,7 +151,7 @@ class CatalogLawTests {
 
 	@Test
 	@Tag("ci")
-	void aMemberWithMoreServicesThanAllowedIsCountedAndHarmsNoOther() {
+	void aMemberWithMoreServicesThanAllowedIsLoggedAndHarmsNoOther() {
 		CatalogCluster cluster = new CatalogCluster(6);
 		cluster.form(3);
 		Node strict = cluster.startWithoutCatalog("strict");
@@ -160,7 +164,9 @@ class CatalogLawTests {
 		}
 		cluster.node(2).register("web", 80);
 		cluster.awaitAsserted(() -> assertThat(services.catalog().passing("web")).hasSize(1), 60);
-		cluster.awaitAsserted(() -> assertThat(services.metrics().count(Counter.UPDATES_OVER_LIMIT)).isPositive(), 60);
+		cluster.awaitAsserted(
+				() -> assertThat(this.overflow.messages()).anyMatch((line) -> line.startsWith("Services are missing")),
+				60);
 		cluster.node(1).services.local().deregister("many0");
 		cluster.awaitAsserted(() -> assertThat(services.catalog().services()).hasSize(3), 60);
 	}

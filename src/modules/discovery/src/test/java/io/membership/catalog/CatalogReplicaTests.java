@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import io.membership.catalog.CatalogCluster.Node;
-import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.catalog.internal.replica.CatalogReplica;
 import io.membership.catalog.internal.replica.EntryCodec;
 import io.membership.catalog.internal.replica.OwnerRecordTests;
@@ -13,6 +12,7 @@ import io.membership.catalog.internal.replica.OwnerUpdate;
 import io.membership.gossip.internal.GossipDrop;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.simulation.LinkConditions;
+import io.membership.testing.RecordedLog;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 
@@ -57,8 +57,10 @@ class CatalogReplicaTests {
 
 	@Test
 	void anUpdateFromAnEarlierRunIsRejected() {
-		merge(OwnerRecordTests.update("n1", epochOf(this.owner) / 2, 1));
-		assertThat(count(Counter.UPDATES_REFUSED)).isOne();
+		try (RecordedLog log = new RecordedLog(CatalogReplica.class.getName())) {
+			merge(OwnerRecordTests.update("n1", epochOf(this.owner) / 2, 1));
+			assertThat(log.messages()).containsExactly("Ignoring services from a past run of member n1");
+		}
 		assertThat(this.reader.holds()).isEmpty();
 	}
 
@@ -146,10 +148,6 @@ class CatalogReplicaTests {
 			.findFirst()
 			.orElseThrow()
 			.epoch();
-	}
-
-	private long count(Counter counter) {
-		return this.reader.services.metrics().count(counter);
 	}
 
 	private void merge(OwnerUpdate update) {

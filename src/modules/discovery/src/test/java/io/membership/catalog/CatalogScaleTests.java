@@ -89,13 +89,14 @@ class CatalogScaleTests {
 		System.out.printf(
 				"Joined in %s; longest work on an event loop %s; heap %d bytes, estimated %d of %d; catalog %d bytes, received %d, sent %d%n",
 				took, blocked, heap, memory.used(), memory.limit(), encoded,
-				services.metrics().channelMetrics().bytesReceived(), services.metrics().channelMetrics().bytesSent());
+				services.components().channel().metrics().bytesReceived(),
+				services.components().channel().metrics().bytesSent());
 		assertThat(InternalCluster.of(joiner).metrics().members(MemberStatus.ALIVE)).isEqualTo(MEMBERS + 2);
 		assertThat(services.metrics().omittedInstanceCount()).isZero();
 		assertThat(heap).isLessThan(memory.used());
 		assertThat(blocked).isLessThan(joiner.config().memberlist().probe().timeout());
-		assertThat(services.metrics().channelMetrics().bytesSent()).as("digests only").isLessThan(encoded / 4);
-		assertThat(services.metrics().channelMetrics().bytesReceived()).isLessThan(5 * encoded);
+		assertThat(services.components().channel().metrics().bytesSent()).as("digests only").isLessThan(encoded / 4);
+		assertThat(services.components().channel().metrics().bytesReceived()).isLessThan(5 * encoded);
 	}
 
 	private Cluster start(String name) throws IOException {

@@ -38,13 +38,13 @@ class ChangeDeliveryTests {
 		Node late = this.cluster.start("late");
 		late.register("db", 1);
 		this.cluster.world.advance(Duration.ofSeconds(10));
-		long before = late.services.metrics().channelMetrics().bytesSent();
+		long before = late.services.components().channel().metrics().bytesSent();
 		late.member.join(this.cluster.node(0).member);
 		this.cluster.world.advance(STEP);
 		assertThat(this.cluster.nodes).allMatch((node) -> node.passing("db").equals(List.of("late")));
 		this.cluster.awaitAgreement(1);
 		this.cluster.world.advance(Duration.ofSeconds(10));
-		assertThat(late.services.metrics().channelMetrics().bytesSent() - before).isLessThan(2000);
+		assertThat(late.services.components().channel().metrics().bytesSent() - before).isLessThan(2000);
 	}
 
 	@Test

@@ -10,14 +10,15 @@ import java.util.stream.IntStream;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.catalog.CatalogCluster.Node;
-import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.catalog.internal.replica.CatalogReplica;
 import io.membership.channel.ChannelMetrics;
 import io.membership.channel.ReplicatedState;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.spi.MemoryBudget;
+import io.membership.testing.RecordedLog;
 import io.membership.testing.Verifies;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LargeCatalogTests {
 
 	private static final List<String> TEN = IntStream.range(0, 10).mapToObj((i) -> "service" + i).toList();
+
+	@AutoClose
+	private final RecordedLog overflow = new RecordedLog("io.membership.catalog.internal.replica.CatalogOverflow");
 
 	private final CatalogCluster cluster = new CatalogCluster(21);
 
@@ -72,7 +76,7 @@ class LargeCatalogTests {
 		assertThat(instances()).isEqualTo(15_000);
 		this.cluster.world.advance(Duration.ofMinutes(2));
 		assertThat(received()).isLessThan(bytes * 11 / 10);
-		assertThat(this.reader.services.metrics().channelMetrics().bytesSent()).isLessThan(bytes / 20);
+		assertThat(this.reader.services.components().channel().metrics().bytesSent()).isLessThan(bytes / 20);
 	}
 
 	@Test
@@ -100,7 +104,7 @@ class LargeCatalogTests {
 			.summaryStatistics();
 		assertThat(sizes.getMin()).isGreaterThan(1).isGreaterThanOrEqualTo(sizes.getMax() - 2);
 		assertThat(omitted()).isEqualTo(2050 - instances()).isGreaterThan(1800);
-		assertThat(this.reader.services.metrics().count(Counter.UPDATES_OVER_LIMIT)).isPositive();
+		assertThat(this.overflow.messages()).anyMatch((line) -> line.startsWith("Services are missing"));
 		assertThat(memory().used()).isBetween(memory().limit() - 5000, memory().limit());
 	}
 
@@ -109,10 +113,13 @@ class LargeCatalogTests {
 		long taken = leaveRoom(200_000);
 		long bytes = fill(0, 100, (index) -> TEN);
 		this.cluster.world.advance(Duration.ofMinutes(2));
-		long applied = this.reader.services.metrics().count(Counter.UPDATES_APPLIED);
+		long held = instances();
+		List<String> warnings = this.overflow.messages();
 		long before = received();
 		this.cluster.world.advance(Duration.ofMinutes(5));
-		assertThat(this.reader.services.metrics().count(Counter.UPDATES_APPLIED)).isEqualTo(applied);
+		// An applied update would add instances, or exceed the limit again.
+		assertThat((long) instances()).isEqualTo(held);
+		assertThat(this.overflow.messages()).isEqualTo(warnings);
 		assertThat(received() - before).as("some twenty digests").isLessThan(bytes * 2 / 3);
 		memory().adjustUsed(-taken);
 		this.cluster.awaitAsserted(() -> {
@@ -210,7 +217,7 @@ class LargeCatalogTests {
 	}
 
 	private long received() {
-		return this.reader.services.metrics().channelMetrics().count(ChannelMetrics.Counter.BYTES_RECEIVED);
+		return this.reader.services.components().channel().metrics().count(ChannelMetrics.Counter.BYTES_RECEIVED);
 	}
 
 	private void onLoop(Node node, Consumer<CatalogReplica> work) {

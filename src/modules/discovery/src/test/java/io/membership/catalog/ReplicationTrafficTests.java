@@ -85,12 +85,14 @@ class ReplicationTrafficTests {
 	}
 
 	private static long sent(CatalogCluster cluster) {
-		return cluster.nodes.stream().mapToLong((node) -> node.services.metrics().channelMetrics().bytesSent()).sum();
+		return cluster.nodes.stream()
+			.mapToLong((node) -> node.services.components().channel().metrics().bytesSent())
+			.sum();
 	}
 
 	private static long sum(CatalogCluster cluster, Counter counter) {
 		return cluster.nodes.stream()
-			.mapToLong((node) -> node.services.metrics().channelMetrics().count(counter))
+			.mapToLong((node) -> node.services.components().channel().metrics().count(counter))
 			.sum();
 	}
 

@@ -55,7 +55,7 @@ class ServiceCatalogTests {
 			pair.world.advance(Duration.ofSeconds(1));
 			services.forEach(pair.node(1)::passing);
 		}
-		return pair.node(1).services.metrics().channelMetrics().bytesSent();
+		return pair.node(1).services.components().channel().metrics().bytesSent();
 	}
 
 	@Test
@@ -64,8 +64,8 @@ class ServiceCatalogTests {
 		assertThat(this.catalog.count(HealthStatus.PASSING)).isOne()
 			.isEqualTo(metrics.instanceCount(HealthStatus.PASSING));
 		assertThat(this.catalog.count(HealthStatus.CRITICAL)).isZero();
-		assertThat(metrics.channelMetrics().bytesReceived()).isPositive();
-		assertThat(this.cluster.node(0).services.metrics().channelMetrics().bytesSent()).isPositive();
+		assertThat(this.cluster.node(1).services.components().channel().metrics().bytesReceived()).isPositive();
+		assertThat(this.cluster.node(0).services.components().channel().metrics().bytesSent()).isPositive();
 	}
 
 	@Test

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-import io.membership.catalog.internal.CatalogMetrics;
+import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.channel.ChannelMetrics;
 import io.membership.channel.Channels;
 import io.membership.channel.internal.InternalChannels;
@@ -14,7 +14,6 @@ import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.InternalMemberlist;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rare branches that a campaign has taken, as the members have counted them. Without
@@ -34,10 +33,9 @@ final class BranchCoverage {
 		MemberlistMetrics.dropReasons().forEach((reason) -> note("dropped " + reason, gossip.drops(reason)));
 		note(ClusterMetrics.Counter.values(), InternalCluster.of(run.cluster).metrics()::count);
 		note(TopicMetrics.Counter.values(), InternalChannels.of(Channels.of(run.cluster)).metrics()::count);
-		note(CatalogMetrics.Counter.values(), run.services.metrics()::count);
-		@Nullable ChannelMetrics channel = run.services.metrics().channelMetrics();
-		if (channel != null) {
-			note(ChannelMetrics.Counter.values(), channel::count);
+		ServiceDiscovery.Components discovery = run.services.components();
+		if (discovery != null) {
+			note(ChannelMetrics.Counter.values(), discovery.channel().metrics()::count);
 		}
 	}
 

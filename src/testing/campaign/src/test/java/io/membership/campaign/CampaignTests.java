@@ -3,11 +3,14 @@ package io.membership.campaign;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.membership.catalog.internal.replica.CatalogReplica;
+import io.membership.testing.RecordedLog;
 import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,11 +41,14 @@ class CampaignTests {
 
 	/** Rare branches that so many seeds take: without them a campaign proves little. */
 	private static final List<String> RARE = List.of("MemberlistMetrics VOID", "MemberlistMetrics TCP",
-			"MemberlistMetrics INDIRECT", "MemberlistMetrics ACCUSATIONS_SUPPRESSED",
-			"MemberlistMetrics ACCUSATION_BRAKES", "MemberlistMetrics REFUTED", "MemberlistMetrics OVERTAKEN",
-			"MemberlistMetrics NAME_CONFLICTS", "TopicMetrics LOST", "ClusterMetrics NAME_CONFLICTS",
-			"ClusterMetrics SNAPSHOT_ERRORS", "CatalogMetrics UPDATES_REFUSED", "ChannelMetrics EXCHANGES_FAILED",
+			"MemberlistMetrics INDIRECT", "MemberlistMetrics ACCUSATIONS_SUPPRESSED", "MemberlistMetrics REFUTED",
+			"MemberlistMetrics OVERTAKEN", "MemberlistMetrics NAME_CONFLICTS", "TopicMetrics LOST",
+			"ClusterMetrics NAME_CONFLICTS", "ClusterMetrics SNAPSHOT_ERRORS", "ChannelMetrics EXCHANGES_FAILED",
 			"dropped DECRYPTION_FAILED", "dropped WRONG_NODE");
+
+	/** Rare branches that are logged instead of counted. */
+	private static final List<String> RARE_LINES = List.of("Several members do not respond",
+			"Ignoring services from a past run");
 
 	private static final int MANY_SEEDS = 1000;
 
@@ -131,8 +137,14 @@ class CampaignTests {
 		long start = Long.getLong("campaign.start", 1);
 		long count = Long.getLong("campaign.seeds", SEEDS);
 		Campaign campaign = new Campaign(FAILED_SEEDS);
-		campaign.play(campaign.known());
-		campaign.play(LongStream.range(start, start + count).boxed().toList());
+		List<String> logged = new ArrayList<>();
+		try (RecordedLog suspicions = new RecordedLog("io.membership.gossip.internal.probe.SuspicionPolicy",
+				Level.WARN); RecordedLog catalog = new RecordedLog(CatalogReplica.class.getName())) {
+			campaign.play(campaign.known());
+			campaign.play(LongStream.range(start, start + count).boxed().toList());
+			logged.addAll(suspicions.messages());
+			logged.addAll(catalog.messages());
+		}
 		campaign.remember();
 		Files.writeString(MODULE.resolve("target/campaign.md"),
 				"# Campaign of " + count + " seeds from " + start + "\n\nReports that a running member has failed: "
@@ -141,6 +153,8 @@ class CampaignTests {
 		String branches = "branches that no member has taken";
 		if (count >= SEEDS) {
 			assertThat(campaign.reached().missing(RARE)).as(branches).isEmpty();
+			assertThat(RARE_LINES).as(branches)
+				.allMatch((rare) -> logged.stream().anyMatch((line) -> line.startsWith(rare)));
 		}
 		if (count >= MANY_SEEDS) {
 			assertThat(campaign.reached().missing(VERY_RARE)).as(branches).isEmpty();

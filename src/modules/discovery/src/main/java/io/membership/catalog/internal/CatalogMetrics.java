@@ -9,25 +9,12 @@ import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 
 import io.membership.catalog.HealthStatus;
-import io.membership.channel.ChannelMetrics;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Metrics of service discovery on a member. Thread-safe.
  */
 public final class CatalogMetrics {
-
-	/** Counted events. */
-	public enum Counter {
-
-		/** Updates of other members' services that changed the catalog. */
-		UPDATES_APPLIED,
-		/** Updates about members that have left, or from an earlier run of a member. */
-		UPDATES_REFUSED,
-		/** Updates that exceeded a size limit or the catalog's memory budget. */
-		UPDATES_OVER_LIMIT
-
-	}
 
 	public enum SyncOutcome {
 
@@ -47,8 +34,6 @@ public final class CatalogMetrics {
 
 	}
 
-	private final AtomicLongArray counters = new AtomicLongArray(Counter.values().length);
-
 	private final AtomicLongArray syncCounts = new AtomicLongArray(
 			SyncKind.values().length * SyncOutcome.values().length);
 
@@ -64,13 +49,7 @@ public final class CatalogMetrics {
 
 	private volatile IntSupplier omittedInstanceGauge = () -> 0;
 
-	private volatile @Nullable ChannelMetrics channelMetrics;
-
 	CatalogMetrics() {
-	}
-
-	public long count(Counter counter) {
-		return this.counters.get(counter.ordinal());
 	}
 
 	/** Returns the number of syncs since startup, across all catalogs. */
@@ -106,26 +85,16 @@ public final class CatalogMetrics {
 		return this.omittedInstanceGauge.getAsInt();
 	}
 
-	/** Returns {@code null} until service discovery has started. */
-	public @Nullable ChannelMetrics channelMetrics() {
-		return this.channelMetrics;
-	}
-
 	void bindGauges(LongSupplier nanoTime, LongSupplier outOfSyncCount, ToIntFunction<HealthStatus> instanceCount,
-			IntSupplier omittedCount, ChannelMetrics channelMetrics) {
+			IntSupplier omittedCount) {
 		this.omittedInstanceGauge = omittedCount;
 		this.nanoClock = nanoTime;
 		this.outOfSyncGauge = outOfSyncCount;
 		this.instanceGauge = instanceCount;
-		this.channelMetrics = channelMetrics;
 	}
 
 	void setBackendCount(int count) {
 		this.backendCount = count;
-	}
-
-	void increment(Counter counter) {
-		this.counters.incrementAndGet(counter.ordinal());
 	}
 
 	void recordSync(String backend, SyncKind kind, SyncOutcome outcome, long now) {

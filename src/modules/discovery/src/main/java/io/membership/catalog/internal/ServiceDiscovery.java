@@ -102,7 +102,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 		BooleanSupplier stalled = this.cluster.memberlist()::isStalled;
 		CatalogView view = new CatalogView(runtime, this.config.preservation(), self, stalled);
 		CatalogReplica replica = new CatalogReplica(self, runtime, this.config.limits(),
-				this.cluster.memory().share(MemoryBudget.Use.SERVICES), this.metrics::increment,
+				this.cluster.memory().share(MemoryBudget.Use.SERVICES),
 				this.cluster.memberlist()::recordInvalidCatalogUpdate, view);
 		LocalServiceState local = new LocalServiceState(runtime, this.config.limits());
 		Maintenances maintenances = local.maintenances();
@@ -134,8 +134,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 			.open(StateChannelConfig.of(CHANNEL_NAME)
 				.withExchangeInterval(this.config.exchangeInterval())
 				.withEventLoop(), replica, Audience.CLUSTER);
-		this.metrics.bindGauges(runtime::nanoTime, local::outOfSyncCount, view::count, replica::omittedInstanceCount,
-				channel.metrics());
+		this.metrics.bindGauges(runtime::nanoTime, local::outOfSyncCount, view::count, replica::omittedInstanceCount);
 		Runnable opened = () -> this.catalog.onMemberStarted(view, runtime, stalled, this.cluster.listenerMetrics(),
 				this.cluster.runningListeners());
 		if (before == null) {

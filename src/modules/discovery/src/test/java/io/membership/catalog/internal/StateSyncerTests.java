@@ -137,7 +137,7 @@ class StateSyncerTests {
 
 	@Test
 	void theAgeOfTheLastFullSyncIsKnown() {
-		this.metrics.bindGauges(this.runtime::nanoTime, () -> 0, (status) -> 0, () -> 0, null);
+		this.metrics.bindGauges(this.runtime::nanoTime, () -> 0, (status) -> 0, () -> 0);
 		assertThat(this.metrics.lastFullSyncAge()).isNull();
 		startInSync();
 		run(30);

@@ -5,10 +5,8 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.channel.StateChannel;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.RateLimit;
@@ -39,21 +37,16 @@ final class CatalogOverflow {
 
 	private final Predicate<String> isMemberPresent;
 
-	private final Consumer<Counter> counters;
-
 	private boolean refetchScheduled;
 
-	CatalogOverflow(NodeRuntime runtime, OwnerRecords records, Predicate<String> isMemberPresent,
-			Consumer<Counter> counters) {
+	CatalogOverflow(NodeRuntime runtime, OwnerRecords records, Predicate<String> isMemberPresent) {
 		this.runtime = runtime;
 		this.records = records;
 		this.isMemberPresent = isMemberPresent;
-		this.counters = counters;
 	}
 
-	/** Counts and logs an update that exceeded a limit. */
+	/** Logs an update that exceeded a limit. */
 	void reportLimitExceeded(String problem) {
-		this.counters.accept(Counter.UPDATES_OVER_LIMIT);
 		if (this.warningRateLimit.tryAcquire(this.runtime.nanoTime())) {
 			logger.warn("Services are missing in this member's catalog: {}. Publish fewer services, or raise that "
 					+ "limit on all members", problem);

@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.membership.ClusterMember;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.ServiceEntry;
-import io.membership.catalog.internal.CatalogMetrics.Counter;
 import io.membership.channel.StateChannel;
 import io.membership.channel.internal.SizedState;
 import io.membership.internal.spi.MemberDetails;
@@ -70,8 +68,6 @@ public final class CatalogReplica implements SizedState {
 
 	private final CatalogConfig.Limits limits;
 
-	private final Consumer<Counter> counters;
-
 	private final Runnable dropCounter;
 
 	private OwnerRecord localRecord;
@@ -92,15 +88,14 @@ public final class CatalogReplica implements SizedState {
 	private @Nullable StateChannel channel;
 
 	public CatalogReplica(String localMemberName, NodeRuntime runtime, CatalogConfig.Limits limits,
-			MemoryBudget.Share memory, Consumer<Counter> counters, Runnable dropCounter, CatalogView view) {
+			MemoryBudget.Share memory, Runnable dropCounter, CatalogView view) {
 		this.view = view;
 		this.localMemberName = localMemberName;
 		this.runtime = runtime;
 		this.limits = limits;
 		this.memory = memory;
 		this.records = new OwnerRecords(localMemberName, memory, view);
-		this.overflow = new CatalogOverflow(runtime, this.records, this.peers::contains, counters);
-		this.counters = counters;
+		this.overflow = new CatalogOverflow(runtime, this.records, this.peers::contains);
 		this.dropCounter = dropCounter;
 		this.localRecord = new OwnerRecord(localMemberName, NO_EPOCH);
 	}
@@ -189,7 +184,7 @@ public final class CatalogReplica implements SizedState {
 		}
 		ClusterMember owner = this.members.get(update.owner());
 		if (owner != null && (owner.hasLeft() || isFromEarlierRun(update.epoch(), owner))) {
-			this.counters.accept(Counter.UPDATES_REFUSED);
+			logger.debug("Ignoring services from a past run of member {}", SafeText.of(update.owner()));
 			return;
 		}
 		if (owner == null || !MemberDetails.of(owner).hasRunId()) {
@@ -201,7 +196,6 @@ public final class CatalogReplica implements SizedState {
 		if (!this.records.modifyRecord(record, () -> record.merge(update, this.limits.memberBytes()))) {
 			return;
 		}
-		this.counters.accept(Counter.UPDATES_APPLIED);
 		if (this.records.omittedInstanceCount() > omitted) {
 			this.overflow.reportLimitExceeded("the services of " + SafeText.of(update.owner())
 					+ " are over the limit of " + this.limits.memberBytes() + " bytes");
