@@ -162,8 +162,9 @@ final class SimulatedConnection implements Connection {
 		this.transport.node().traffic.recordFrameSent(bytes.length);
 		this.bytesInFlight += bytes.length;
 		List<byte[]> chunks = this.stream.splitAtRandom(bytes);
-		sendChunks(chunks, this.nextSent, bytes.length);
-		this.nextSent += chunks.size();
+		for (int index = 0; index < chunks.size(); index++) {
+			sendChunk(chunks.get(index), index == chunks.size() - 1, bytes.length);
+		}
 		this.transport.node().execute(() -> {
 			if (!this.closed) {
 				written.run();
@@ -171,10 +172,9 @@ final class SimulatedConnection implements Connection {
 		});
 	}
 
-	/** Sends the chunks of one write one after the other, so that a fault can cut it. */
-	private void sendChunks(List<byte[]> chunks, long sequence, int totalBytes) {
-		byte[] chunk = chunks.get(0);
-		boolean last = chunks.size() == 1;
+	/** As in TCP, a chunk does not wait for the previous one to arrive. */
+	private void sendChunk(byte[] chunk, boolean last, int totalBytes) {
+		long sequence = this.nextSent++;
 		this.stream.sendSegment(this.client, () -> {
 			peer().onSegment(sequence, chunk, (reader) -> {
 				if (last) {
@@ -188,9 +188,6 @@ final class SimulatedConnection implements Connection {
 			this.bytesInFlight -= chunk.length;
 			if (!wasWritable && isWritable()) {
 				notifyListener(TraceHash.NO_BYTES, Listener::onWritable);
-			}
-			if (!last) {
-				sendChunks(chunks.subList(1, chunks.size()), sequence + 1, totalBytes);
 			}
 		});
 	}

@@ -7,6 +7,7 @@ import java.util.List;
 
 import io.membership.PacketProtocol;
 import io.membership.internal.runtime.TransportOptions;
+import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,13 +25,23 @@ class StreamTests {
 	private TestNode server = TestNode.started(this.simulation);
 
 	@Test
-	void anExchangeTakesThreeOrMoreTripsAndGetsItsReply() {
+	void anExchangeTakesTwoRoundTripsAndGetsItsReply() {
 		this.simulation.network().latency(Duration.ofMillis(10), Duration.ofMillis(10));
 		this.client.exchange(this.server.address(), "q", SECOND);
 		this.simulation.runFor(SECOND);
 		assertThat(this.server.log).containsExactly("frame q");
 		assertThat(this.client.log).containsExactly("reply re q");
-		assertThat(this.client.lastAt).isBetween(Duration.ofMillis(40), Duration.ofMillis(100));
+		assertThat(this.client.lastAt).isEqualTo(Duration.ofMillis(40));
+	}
+
+	@Test
+	void theChunksOfOneWriteTravelConcurrently() {
+		InternalSimulation.of(this.simulation).splitWritesInto(1);
+		this.simulation.network().latency(Duration.ofMillis(10), Duration.ofMillis(11));
+		this.client.exchange(this.server.address(), "a question of some length", SECOND);
+		this.simulation.runFor(SECOND);
+		assertThat(this.client.log).containsExactly("reply re a question of some length");
+		assertThat(this.client.lastAt).isBetween(Duration.ofMillis(40), Duration.ofMillis(44));
 	}
 
 	@Test
@@ -209,6 +220,7 @@ class StreamTests {
 
 	/**
 	 * Crashes a client at every millisecond of its exchange, which takes tens of them.
+	 * Until then, the network loses chunks, which only a running host retransmits.
 	 */
 	private List<String> outcomesOfCrashesMidFrame(boolean refuse) {
 		List<String> seen = new ArrayList<>();
@@ -216,8 +228,11 @@ class StreamTests {
 			restart(millis);
 			this.simulation.network().refuseConnections(refuse);
 			this.simulation.network().latency(Duration.ofMillis(10), Duration.ofMillis(10));
+			this.simulation.network().loss(0.2);
+			InternalSimulation.of(this.simulation).splitWritesInto(2);
 			this.client.sendFrame(this.server.address(), "a frame of some length", SECOND);
 			this.simulation.runFor(Duration.ofMillis(millis));
+			this.simulation.network().loss(0);
 			this.client.faults().crash();
 			this.simulation.runFor(LONG);
 			assertThat(this.server.log).hasSizeLessThan(2);
