@@ -81,8 +81,6 @@ class CallOverloadTests extends ClusterScenario {
 	@ParameterizedTest
 	@CsvSource({ "10, 2000", "2000, 10" })
 	void laterCallsDoNotStarveABurstWithinTheCapacity(int requestSize, int answerSize) {
-		// The simulator sends random chunks one after another, which lowers the capacity.
-		InternalSimulation.of(this.simulation).splitWritesInto(65_536);
 		answerWith(answerSize, 0);
 		List<PendingQuery> calls = new ArrayList<>(burst(2 * CAPACITY, requestSize));
 		calls.addAll(offer(CAPACITY - 2, 5, requestSize));

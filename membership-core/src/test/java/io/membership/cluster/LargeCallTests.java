@@ -42,12 +42,10 @@ class LargeCallTests extends ClusterScenario {
 		});
 	}
 
-	/** Takes the fastest call, because the simulator delays some frames in parts. */
 	@Test
 	void aCallOnAnOpenLinkTakesOneRoundTrip() {
 		openLinks(ROUND_TRIP);
-		assertThat(Stream.generate(() -> timeCalls(1)).limit(30).min(Duration::compareTo).orElseThrow())
-			.isLessThan(ROUND_TRIP.plusMillis(10));
+		assertThat(timeCalls(1)).isLessThan(ROUND_TRIP.plusMillis(10));
 	}
 
 	@Test
@@ -60,13 +58,14 @@ class LargeCallTests extends ClusterScenario {
 	void aFullLinkCarriesTheNewestCallAndDropsExpiredOnes() {
 		this.answerSize = 10;
 		openLinks(ROUND_TRIP);
-		for (int i = 0; i < 60; i++) {
+		// The send buffer takes nine of these calls per one-way trip, or 81 in a second.
+		for (int i = 0; i < 90; i++) {
 			call(500_000, Duration.ofSeconds(1));
 		}
 		this.world.advance(Duration.ofMillis(750));
 		call(LARGE, Duration.ofMillis(240));
 		run(5);
-		assertThat(this.runs).hasSizeLessThan(60).anyMatch((run) -> run.payload().length == LARGE);
+		assertThat(this.runs).hasSizeLessThan(90).anyMatch((run) -> run.payload().length == LARGE);
 	}
 
 	@ParameterizedTest
@@ -81,20 +80,11 @@ class LargeCallTests extends ClusterScenario {
 		assertThat(this.runs).hasSize(1);
 	}
 
-	/** Takes the fastest call, because the simulator delays some frames in parts. */
 	@Test
 	void replacingBothLinksBetweenRegionsTakesLessThanTheDefaultTimeout() {
-		this.network.latency(ROUND_TRIP.dividedBy(2), ROUND_TRIP.dividedBy(2));
-		List<Duration> times = new ArrayList<>();
-		for (int i = 0; i < 30; i++) {
-			this.middleboxes.forgetConnections(node(0).address());
-			Duration start = this.simulation.now();
-			assertAnswered(call(LARGE, Duration.ofSeconds(9)));
-			times.add(this.simulation.now().minus(start));
-			run(1);
-		}
-		// The first call had no links to replace.
-		assertThat(times.subList(1, times.size())).anyMatch((time) -> time.toMillis() < 3200);
+		openLinks(ROUND_TRIP);
+		this.middleboxes.forgetConnections(node(0).address());
+		assertAnswered(call(LARGE));
 	}
 
 	@Test

@@ -257,9 +257,9 @@ class MemberLifecycleTests extends ClusterScenario {
 		awaitAsserted(() -> {
 			assertThat(node(0).cluster().member("n2")).isEmpty();
 			assertThat(node(1).cluster().member("n2")).isEmpty();
+			assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED,
+					MemberChange.LEFT, MemberChange.REAPED);
 		}, 30);
-		assertThat(node(0).changesOf("n2")).containsExactly(MemberChange.JOINED, MemberChange.UPDATED,
-				MemberChange.LEFT, MemberChange.REAPED);
 	}
 
 	@Test

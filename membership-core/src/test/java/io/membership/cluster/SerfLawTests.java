@@ -14,6 +14,7 @@ import io.membership.cluster.internal.members.IntentBuffer;
 import io.membership.gossip.Delegates;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.UserDelegate;
+import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
@@ -39,8 +40,10 @@ class SerfLawTests {
 			world.simulation.runFor(Duration.ofMillis(draw.between(0, 3000)));
 		}
 		world.awaitAsserted(() -> world.assertAllSee("n1", MemberStatus.ALIVE), 120);
-		// until the members have compared their clocks
+		// The lies spread by gossip, but a jump of a clock only by push/pull, whose
+		// peers are random.
 		world.run(180);
+		world.awaitAsserted(world::assertClocksAgree, 3600);
 		world.nodes.forEach(SimulatedMember::clearEvents);
 		world.finish(world.node(1).cluster().publish("real", new byte[0], false));
 		world.awaitAsserted(() -> world.nodes.forEach((node) -> assertThat(node.userEvents()).contains("real=")), 60);
@@ -162,6 +165,14 @@ class SerfLawTests {
 			else {
 				finish(this.liar.sendReliable(node(to).address(), SerfCodec.encode(message)));
 			}
+		}
+
+		void assertClocksAgree() {
+			List<List<Long>> clocks = this.nodes.stream()
+				.map((node) -> InternalCluster.of(node.cluster()).stats())
+				.map((stats) -> List.of(stats.memberTime(), stats.eventTime(), stats.queryTime()))
+				.toList();
+			assertThat(clocks).containsOnly(clocks.getFirst());
 		}
 
 		void assertAllSee(String name, MemberStatus status) {

@@ -66,11 +66,14 @@ class MemberlistMetricsTests {
 		List<SimulatedMember> sides = List.of(this.cluster.startMemberlist("b", Memberlists::unassisted),
 				this.cluster.startMemberlist("c", Memberlists::unassisted));
 		this.cluster.advance(Duration.ofSeconds(10));
-		sides.getFirst().join(sides.getLast());
-		this.cluster.advance(Duration.ofMillis(500));
-		assertThat(sides).map((side) -> InternalMemberlist.of(side.memberlist()).metrics())
-			.allSatisfy((side) -> assertThat((side.heartbeatNanoTime() - side.lastPushPullNanoTime()) / 1e9)
-				.isBetween(0.3, 0.5));
+		Duration start = this.cluster.now();
+		this.cluster.await(sides.getFirst().join(sides.getLast()));
+		Duration exchange = this.cluster.now().minus(start);
+		Duration idle = Duration.ofMillis(500);
+		this.cluster.advance(idle);
+		assertThat(sides).map((side) -> InternalMemberlist.of(side.memberlist()))
+			.map((side) -> Duration.ofNanos(side.runtime().nanoTime() - side.metrics().lastPushPullNanoTime()))
+			.allSatisfy((age) -> assertThat(age).isBetween(idle, idle.plus(exchange)));
 	}
 
 	@Test

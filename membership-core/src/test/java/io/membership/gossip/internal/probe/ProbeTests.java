@@ -90,8 +90,7 @@ class ProbeTests {
 
 	@Test
 	void eachAckRestoresOneHealthPointAndNoNumberIsUsedTwice() {
-		targetJoins();
-		worsenHealthBy(3);
+		targetJoinsAndWorsensHealthBy(3);
 		for (int expected : new int[] { 2, 1, 0, 0 }) {
 			untilPinged();
 			this.cluster.advance(Duration.ofMillis(10));
@@ -106,10 +105,18 @@ class ProbeTests {
 	@ValueSource(ints = { 0, 1, 4 })
 	void eachHealthPointGivesASilentTargetOneMoreInterval(int score) {
 		targetIsSilent();
-		targetJoins();
-		worsenHealthBy(score);
+		targetJoinsAndWorsensHealthBy(score);
 		Duration pinged = untilPinged();
 		assertThat(untilSuspected().minus(pinged)).isCloseTo(INTERVAL.multipliedBy(score + 1L), Duration.ofMillis(10));
+	}
+
+	/** Sends one packet and lets no time pass, so that no probe falls into the setup. */
+	private void targetJoinsAndWorsensHealthBy(int points) {
+		List<Message> messages = new ArrayList<>(List.of(this.target.alive(1)));
+		for (int incarnation = 1; incarnation <= points; incarnation++) {
+			messages.add(this.target.suspect("a", incarnation));
+		}
+		this.target.send(this.a.address(), messages.toArray(Message[]::new));
 	}
 
 	private void worsenHealthBy(int points) {
@@ -261,7 +268,8 @@ class ProbeTests {
 	@Test
 	void theProbeOrderChangesFromRoundToRound() {
 		helpers(5);
-		this.cluster.advance(INTERVAL.multipliedBy(50));
+		// By chance, 30 shuffles put a member in only two places once in 10^11 runs.
+		this.cluster.advance(INTERVAL.multipliedBy(5 * 30));
 		assertThat(this.helpers.get(0).heard.stream()
 			.filter((heard) -> heard.message() instanceof Message.Ping)
 			.map((heard) -> heard.at().toSeconds() % 5)

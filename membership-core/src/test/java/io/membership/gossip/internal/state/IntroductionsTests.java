@@ -15,7 +15,6 @@ import io.membership.internal.wire.Message;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
-import io.membership.simulation.internal.InternalSimulation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,8 +178,6 @@ class IntroductionsTests {
 		List<SimulatedMember> members = this.cluster.form(60);
 		this.cluster.advance(Duration.ofSeconds(5));
 		SimulatedMember late = this.cluster.start("late");
-		// Each further chunk would delay the request, until the verdict comes first.
-		InternalSimulation.of(this.cluster.simulation()).splitWritesInto(65_536);
 		this.cluster.simulation()
 			.network()
 			.outbound(late.address(), LinkConditions.GOOD.withLatency(Duration.ofMillis(10), Duration.ofMillis(11)));
