@@ -22,3 +22,5 @@ mutant 'a failed loader does not run after a restart' ReplicatedMapTests#aLoader
   DefaultReplicatedMaps.java 'map.loader().reset();' ''
 mutant 'a full map refuses to overwrite a value' MapMemoryTests#aFullMapAcceptsAValueThatReplacesOneOfTheSameSize \
   MapTable.java 'entry.weight() - freed' 'entry.weight()'
+mutant 'a holder stays unreachable after it has returned' HoldersTests#aHolderThatHasReturnedWithoutTheMapIsNotAwaited \
+  Holders.java $'this.unreachableSinceNanos.remove(name);\n\t\t\tClusterMember before' 'ClusterMember before'

@@ -91,6 +91,22 @@ class HoldersTests {
 	}
 
 	@Test
+	void aHolderThatHasReturnedWithoutTheMapIsNotAwaited() {
+		SimulatedMember other = holder("other").member;
+		this.world.partition(other);
+		this.world.advance(MINUTE);
+		assertThat(writeAndFlush()).isCompletedExceptionally();
+		other.crash();
+		this.world.heal();
+		SimulatedMember successor = this.world.start("other");
+		Channels.of(successor.cluster());
+		this.world.await(successor.join(this.writer.member));
+		this.world.awaitAsserted(() -> assertThat(this.writer.member.statusOf("other")).isEqualTo(MemberStatus.ALIVE),
+				MINUTE);
+		assertThat(writeAndFlush()).isCompleted();
+	}
+
+	@Test
 	void anUnreachableMemberOfAnotherApplicationIsNotAwaited() {
 		this.world.partition(new Node("billing", "billing", this.writer).fetch().member);
 		this.world.advance(MINUTE);
