@@ -157,16 +157,18 @@ class MapPagingTests {
 	void aFlushOutlastsItsTimeoutWhileItsPagesAreConfirmed() {
 		Node writer = new Node("writer", null, MEMORY).fetch();
 		Node other = new Node("other", writer, MEMORY).fetch();
-		writer.channels().setLeaveTimeout(Duration.ofMillis(1500));
 		this.world.advance(MINUTE);
 		// Opens the links, which would count against the timeout of the first page.
 		writer.map.put("small", "v");
 		this.world.await(writer.map.flush());
+		// Each of the four pages takes three or four round trips.
+		Duration timeout = LATENCY.multipliedBy(2 * 8);
+		writer.channels().setLeaveTimeout(timeout);
 		List.of("c", "d", "b").forEach((letter) -> writer.fill(KEYS, letter));
 		Duration before = this.world.now();
 		this.world.await(writer.map.flush());
 		assertThat(other.count("b")).isEqualTo(KEYS.size());
-		assertThat(this.world.now().minus(before)).isGreaterThan(Duration.ofMillis(1500));
+		assertThat(this.world.now().minus(before)).isGreaterThan(timeout);
 	}
 
 	/**

@@ -65,6 +65,8 @@ class StateChannelTests {
 
 	private UnaryOperator<ClusterConfig> settings = (config) -> config;
 
+	private StateChannelConfig channelConfig = StateChannelConfig.of("words");
+
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 700, 1500, 100_000, 1024 * 1024 })
 	void aChangeOfAnySizeReachesEveryMemberOnceWithoutAnExchange(int size) {
@@ -130,27 +132,43 @@ class StateChannelTests {
 		assertThat(count(1, Counter.CHANGES_RECEIVED) + count(0, Counter.DEFERRED)).isEqualTo(301);
 	}
 
+	/**
+	 * With at most three peers, a member exchanges states with each new one: with the
+	 * first within 2.2 s, and with the second 0.33 s later.
+	 */
 	@Test
 	@Verifies("faults-state")
 	void changesOnOneSideOfAPartitionReachTheOtherSoonAfterAMerge() {
-		form(10);
+		mergeSidesOf(2);
+		awaitAsserted(() -> this.nodes.forEach((node) -> assertThat(node.cluster.allMembers()).hasSize(4)), 120);
+		awaitAsserted(() -> List.of("here", "there").forEach(this::assertAllHave), 3);
+	}
+
+	/** The members choose their peers at random, so the time has no bound. */
+	@Test
+	@Verifies("faults-state")
+	void aMergeOfLargerSidesNeedsNoPeriodicExchange() {
+		mergeSidesOf(10);
+		awaitAsserted(() -> List.of("here", "there").forEach(this::assertAllHave), 120);
+	}
+
+	/** Joins two clusters that each have one word, and no periodic exchanges. */
+	private void mergeSidesOf(int size) {
+		this.channelConfig = this.channelConfig.withExchangeInterval(Duration.ZERO);
+		form(size);
 		List<Node> others = new ArrayList<>();
-		for (int i = 0; i < 10; i++) {
+		for (int i = 0; i < size; i++) {
 			others.add(new Node("other" + i, true));
 			if (i > 0) {
 				others.get(i).join(others.get(0));
 			}
 		}
 		run(5);
-		this.nodes.get(4).add("here");
-		others.get(4).add("there");
+		this.nodes.getLast().add("here");
+		others.getLast().add("there");
 		run(20);
 		others.get(0).join(this.nodes.get(0));
 		this.nodes.addAll(others);
-		awaitAsserted(() -> {
-			assertAllHave("here");
-			assertAllHave("there");
-		}, 8);
 	}
 
 	@Test
@@ -597,7 +615,7 @@ class StateChannelTests {
 		}
 
 		private void open() {
-			this.channel = Channels.of(this.cluster).open(StateChannelConfig.of("words"), this);
+			this.channel = Channels.of(this.cluster).open(StateChannelTests.this.channelConfig, this);
 		}
 
 		private void join(Node other) {

@@ -239,14 +239,32 @@ class TopicTests {
 		assertThat(this.endpoints).extracting((each) -> each.lost).containsExactly(0L, 0L, 0L, 5L);
 	}
 
+	/**
+	 * Any third member will do, so the second probe finds a route. A probe timeout is at
+	 * most 20 ms here, which leaves three more for the connections and the transfer.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "0, 1", "1, 0" })
+	void aCutLinkIsBypassedThroughAThirdMember(int from, int to) {
+		start(5, 2, 0);
+		this.cluster.simulation().network().cut(get(from).member.address(), get(to).member.address());
+		for (int i = 0; i < 20; i++) {
+			get(0).send(5, 3000);
+			awaitFlush(Duration.ofMillis(100));
+			this.cluster.advance(Duration.ofMillis(300));
+		}
+		assertEverythingArrived();
+	}
+
+	/** Each probe picks its third member at random, so the search has no time bound. */
 	@Test
-	void aCutLinkIsBypassedThroughAThirdMember() {
+	void aThirdMemberThatIsAlsoCutOffIsPassedOver() {
 		start(5, 2, 0);
 		this.cluster.simulation().network().cut(get(0).member.address(), get(1).member.address());
 		this.cluster.simulation().network().cut(get(2).member.address(), get(0).member.address());
 		for (int i = 0; i < 20; i++) {
 			get(0).send(5, 3000);
-			awaitFlush(Duration.ofMillis(300));
+			awaitFlush(Duration.ofMinutes(1));
 			this.cluster.advance(Duration.ofMillis(300));
 		}
 		assertEverythingArrived();
@@ -357,6 +375,9 @@ class TopicTests {
 		awaitFlush(Duration.ofSeconds(5));
 		this.cluster.loss(0);
 		this.cluster.simulation().network().observe(null);
+		// A link that still waits for TCP's backoff would cause genuine retransmissions.
+		// The backoff is at most as long as the loss has lasted, plus its first step.
+		this.cluster.advance(Duration.ofSeconds(7));
 		// unacknowledged segments, which an old status could request again
 		get(2).pace = Duration.ofHours(1);
 		get(0).send(200, 1000);
