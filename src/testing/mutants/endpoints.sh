@@ -21,7 +21,7 @@ mutant 'nesting is not limited' MessageCodecTests#theNestingDepthOfAnUnknownFiel
 mutant 'decompression is not limited' PacketCodecTests#droppingABombAllocatesLessThanTwiceThePacketLimit \
   PacketDecoder.java 'this.settings.maxPacketDecompressedBytes()' 'Integer.MAX_VALUE'
 mutant 'the console records query arguments' ConsoleWebTests#theHistoryOmitsTheArgumentsOfCallsAndQueries \
-  HistoryRecorder.java 'query.query().name(), null)' 'query.query().name(), new String(query.query().payload()))'
+  HistoryRecorder.java 'query.name(), null)' 'query.name(), new String(query.payload()))'
 mutant 'the RPC port needs no key' RpcServerConfigTests#anAddressThatOthersCanReachNeedsAKey \
   RpcServerConfig.java '!ip.isLoopbackAddress()' 'false'
 mutant 'guessing the RPC key is not throttled' RpcSessionTests#manyConnectionsFromOneAddressGuessNoFasterThanOne \

@@ -61,7 +61,8 @@ mutant 'a filtered query keeps its bytes' QueryTests#queriesThatWaitForTheirTagF
 mutant 'cached replies ignore the budget' DirectQueriesTests#aQueryStaysADuplicateAfterItsReplyAndItsBitAreForgotten \
   DirectQueries.java 'this.memory.used() > this.memory.limit()' 'false'
 mutant 'an evicted reply keeps its bytes' DirectQueriesTests#aQueryStaysADuplicateAfterItsReplyAndItsBitAreForgotten \
-  DirectQueries.java 'this.memory.adjustUsed(-oldest.next().length - REPLY_OVERHEAD_BYTES);' 'oldest.next();'
+  DirectQueries.java 'this.memory.adjustUsed(-this.cachedReplies.pollFirstEntry().getValue().length - REPLY_OVERHEAD_BYTES);' \
+  'this.cachedReplies.pollFirstEntry();'
 mutant 'callers are not limited' DirectQueriesTests#aFloodOfSendersStaysWithinTheBudgetAndDisplacesNoActiveSender \
   DirectQueries.java 'this.replayWindows.size() >= this.memory.limit() / 4 / SENDER_OVERHEAD_BYTES' 'false'
 mutant 'a forgotten caller keeps its bytes' DirectQueriesTests#aFloodOfSendersStaysWithinTheBudgetAndDisplacesNoActiveSender \

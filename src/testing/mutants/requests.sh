@@ -17,11 +17,11 @@ mutant 'a decoded request ignores the budget' UnauthenticatedStreamTests#aDecode
 mutant 'the members in a request are free' PushPullTests#anOversizedEntryCountsTowardTheMemoryBudgetWithItsActualSize \
   InboundRequests.java 'InboundRequests::estimateBytes' '(node) -> 0'
 mutant 'the user state in a request is free' UnauthenticatedStreamTests#aDecodedRequestOfAnyKindIsDroppedIfItExceedsTheBudget \
-  InboundRequests.java 'return state.userState().length +' 'return'
+  InboundRequests.java 'state.userState().length + state.nodes()' 'state.nodes()'
 mutant 'a channel message is free' UnauthenticatedStreamTests#aDecodedRequestOfAnyKindIsDroppedIfItExceedsTheBudget \
   InboundRequests.java 'extension.length()' '0'
 mutant 'a user message is free' UnauthenticatedStreamTests#aDecodedRequestOfAnyKindIsDroppedIfItExceedsTheBudget \
-  InboundRequests.java '? user.payload().length' '? 0'
+  InboundRequests.java '-> user.payload().length' '-> 0'
 mutant 'a handled request keeps its memory' PushPullTests#requestsReleaseTheirSlotsAndTheirMemory \
   InboundRequests.java 'request.releaseMemory();' ''
 mutant 'a state that waits to be encoded is free' UnauthenticatedStreamTests#theStateForAReplayedRequestCountsAgainstTheBudgetUntilItIsEncoded \

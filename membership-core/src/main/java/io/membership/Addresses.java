@@ -4,7 +4,6 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.net.UnknownHostException;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
@@ -20,9 +19,8 @@ public final class Addresses {
 	private static final String OCTET = "(25[0-5]|2[0-4]\\d|[01]?\\d?\\d)";
 
 	/**
-	 * Matches only text that the JDK parses without a DNS lookup. The IPv4 part is
-	 * strict, because the JDK looks up a malformed IPv4 address as a host name. It
-	 * rejects a malformed IPv6 address, so that part can be loose.
+	 * Excludes forms that the JDK also accepts, such as {@code 10.1}, {@code 7946}, or an
+	 * IPv6 address with brackets or a scope.
 	 */
 	private static final Pattern IP_LITERAL = Pattern
 		.compile(OCTET + "(\\." + OCTET + "){3}|[0-9a-fA-F]*:[0-9a-fA-F:.]*");
@@ -40,9 +38,9 @@ public final class Addresses {
 			return null;
 		}
 		try {
-			return InetAddress.getByName(text);
+			return InetAddress.ofLiteral(text);
 		}
-		catch (UnknownHostException ex) {
+		catch (IllegalArgumentException ex) {
 			return null;
 		}
 	}

@@ -20,7 +20,6 @@ import io.membership.internal.runtime.dns.JndiDns;
 import io.membership.internal.runtime.dns.NameSearch;
 import io.membership.internal.runtime.dns.SearchDomains;
 import io.membership.internal.runtime.dns.SystemDns;
-import io.membership.internal.spi.DaemonThreads;
 import io.membership.internal.spi.SafeText;
 import io.membership.seeds.internal.Lookups;
 import org.jspecify.annotations.Nullable;
@@ -138,7 +137,7 @@ public final class DnsSeeds implements SeedProvider {
 		services.sort(Comparator.comparingInt(DnsLookup.Service::priority));
 		AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
 		ExecutorService threads = Executors.newFixedThreadPool(MAX_CONCURRENT_LOOKUPS,
-				(task) -> DaemonThreads.create("membership-dns", task));
+				Thread.ofPlatform().daemon().name("membership-dns").factory());
 		try {
 			List<CompletableFuture<List<String>>> lookups = services.stream()
 				.map((each) -> CompletableFuture.supplyAsync(() -> resolveAddresses(each, failure), threads))

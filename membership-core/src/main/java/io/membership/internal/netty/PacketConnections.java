@@ -3,10 +3,9 @@ package io.membership.internal.netty;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 
 import io.membership.Addresses;
 import io.membership.internal.runtime.Transport.FailureCallback;
@@ -36,7 +35,8 @@ final class PacketConnections implements PacketOutput {
 	 */
 	private final ByteBudget sendBudget;
 
-	private final Map<InetSocketAddress, PacketConnection> connectionsByPeer = new LinkedHashMap<>(16, 0.75f, true);
+	private final SequencedMap<InetSocketAddress, PacketConnection> connectionsByPeer = new LinkedHashMap<>(16, 0.75f,
+			true);
 
 	PacketConnections(Connector connector, StreamContext streamContext, InetSocketAddress boundAddress) {
 		this.connector = connector;
@@ -69,9 +69,7 @@ final class PacketConnections implements PacketOutput {
 
 	private void evictIfFull() {
 		if (this.connectionsByPeer.size() >= MAX_CONNECTIONS) {
-			Iterator<PacketConnection> oldest = this.connectionsByPeer.values().iterator();
-			PacketConnection unused = oldest.next();
-			oldest.remove();
+			PacketConnection unused = this.connectionsByPeer.pollFirstEntry().getValue();
 			unused.close(new IOException("the connection was evicted because too many are open"));
 		}
 	}

@@ -5,7 +5,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import io.membership.internal.spi.DaemonThreads;
 import io.membership.internal.spi.WorkerPool;
 
 /**
@@ -16,7 +15,7 @@ import io.membership.internal.spi.WorkerPool;
 public final class SharedTimer {
 
 	private static final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(0,
-			DaemonThreads.factory("membership-timer"));
+			Thread.ofPlatform().daemon().name("membership-timer-", 1).factory());
 
 	private static int reservations;
 

@@ -42,7 +42,7 @@ public final class WorkerPool implements Executor, AutoCloseable {
 
 	/** Creates a pool of daemon threads, which start on demand. */
 	public WorkerPool(String name) {
-		this(DaemonThreads.factory(name));
+		this(Thread.ofPlatform().daemon().name(name + "-", 1).factory());
 	}
 
 	WorkerPool(ThreadFactory factory) {

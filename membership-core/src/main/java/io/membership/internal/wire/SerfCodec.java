@@ -77,17 +77,18 @@ public final class SerfCodec {
 	 */
 	public static byte[] encodeFilter(SerfMessage.Filter filter) {
 		MsgpackWriter out = MsgpackWriter.forType(filter.kind());
-		if (filter instanceof SerfMessage.NodeFilter nodes) {
-			return out.list(nodes.nodes(), MsgpackWriter::text).toByteArray();
+		switch (filter) {
+			case SerfMessage.NodeFilter nodes -> out.list(nodes.nodes(), MsgpackWriter::text);
+			case SerfMessage.TagFilter tag -> SerfSchemas.writeTagFilter(out, tag);
+			case SerfMessage.UnknownFilter unknown -> {
+				if (unknown.kind() <= SerfMessage.TagFilter.KIND || unknown.kind() > 0xff) {
+					throw new IllegalArgumentException(
+							"Kind " + unknown.kind() + " of an unknown filter is not 2 to 255");
+				}
+				out.raw(unknown.body());
+			}
 		}
-		if (filter instanceof SerfMessage.TagFilter tag) {
-			SerfSchemas.writeTagFilter(out, tag);
-			return out.toByteArray();
-		}
-		if (filter.kind() <= SerfMessage.TagFilter.KIND || filter.kind() > 0xff) {
-			throw new IllegalArgumentException("Kind " + filter.kind() + " of an unknown filter is not 2 to 255");
-		}
-		return out.raw(((SerfMessage.UnknownFilter) filter).body()).toByteArray();
+		return out.toByteArray();
 	}
 
 	/**

@@ -14,8 +14,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-import io.membership.internal.spi.DaemonThreads;
-
 /**
  * Determines the name of this host. On Linux it is read from the kernel without DNS, so
  * an unresolvable host name causes neither a failure nor a timeout.
@@ -75,7 +73,7 @@ final class HostName {
 
 	private static String resolveWithTimeout() {
 		FutureTask<String> lookup = new FutureTask<>(HostName::resolveLocalHostName);
-		DaemonThreads.create("membership-host-name", lookup).start();
+		Thread.ofPlatform().daemon().name("membership-host-name").start(lookup);
 		try {
 			return lookup.get(RESOLVE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
 		}

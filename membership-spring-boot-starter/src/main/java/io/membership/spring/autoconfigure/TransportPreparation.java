@@ -1,7 +1,6 @@
 package io.membership.spring.autoconfigure;
 
 import io.membership.internal.netty.NettyTransportFactory;
-import io.membership.internal.spi.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,9 +32,7 @@ final class TransportPreparation implements BeanFactoryPostProcessor, Disposable
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
 		if (beans.containsBeanDefinition("membershipTransportFactory") && isBackgroundInitializationEnabled()) {
-			Thread created = DaemonThreads.create("membership-prepare", this::preloadClasses);
-			created.start();
-			this.thread = created;
+			this.thread = Thread.ofPlatform().daemon().name("membership-prepare").start(this::preloadClasses);
 		}
 	}
 

@@ -113,20 +113,22 @@ public final class ClusterSnapshot {
 		if (to == null) {
 			return;
 		}
-		if (event instanceof SerfEvent.User user) {
-			to.changes().recordEventClock(user.time());
-		}
-		else if (event instanceof SerfEvent.MembersChanged change && !change.statusOnly()) {
-			for (ClusterMember member : change.members()) {
-				if (member.status().isPresent() && change.type() != MemberChange.REAPED) {
-					to.changes().recordAlive(member.name(), member.address());
+		switch (event) {
+			case SerfEvent.User user -> to.changes().recordEventClock(user.time());
+			case SerfEvent.MembersChanged change when !change.statusOnly() -> {
+				for (ClusterMember member : change.members()) {
+					if (member.status().isPresent() && change.type() != MemberChange.REAPED) {
+						to.changes().recordAlive(member.name(), member.address());
+					}
+					else if (change.type() == MemberChange.FAILED) {
+						to.changes().recordFailed(member.name());
+					}
+					else {
+						to.changes().recordGone(member.name());
+					}
 				}
-				else if (change.type() == MemberChange.FAILED) {
-					to.changes().recordFailed(member.name());
-				}
-				else {
-					to.changes().recordGone(member.name());
-				}
+			}
+			case SerfEvent.MembersChanged _, SerfEvent.Query _, SerfEvent.NameConflict _ -> {
 			}
 		}
 	}

@@ -1,7 +1,7 @@
 package io.membership.cluster.internal.members;
 
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 
 import io.membership.internal.spi.MemoryBudget;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ final class FormerMembers {
 	private final MemoryBudget.Share memory;
 
 	/** The estimated memory of each failed or left member, in order of departure. */
-	private final Map<String, Integer> bytesByMember = new LinkedHashMap<>();
+	private final SequencedMap<String, Integer> bytesByMember = new LinkedHashMap<>();
 
 	FormerMembers(MemoryBudget.Share memory) {
 		this.memory = memory;
@@ -48,7 +48,7 @@ final class FormerMembers {
 	/** Returns the member to evict, or {@code null} if all fit into the budget. */
 	@Nullable String nextToEvict() {
 		boolean full = this.memory.used() > this.memory.limit();
-		return (full && !this.bytesByMember.isEmpty()) ? this.bytesByMember.keySet().iterator().next() : null;
+		return (full && !this.bytesByMember.isEmpty()) ? this.bytesByMember.firstEntry().getKey() : null;
 	}
 
 }

@@ -3,6 +3,7 @@ package io.membership.cluster.internal.members;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 
 import io.membership.internal.spi.MemoryBudget;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public final class IntentBuffer {
 	private final MemoryBudget.Share memory;
 
 	/** Intents by member name, in the order of arrival. */
-	private final Map<String, Intent> intents = new LinkedHashMap<>();
+	private final SequencedMap<String, Intent> intents = new LinkedHashMap<>();
 
 	public IntentBuffer(MemoryBudget.Share memory) {
 		this.memory = memory;
@@ -66,7 +67,7 @@ public final class IntentBuffer {
 			if (this.intents.isEmpty()) {
 				return false;
 			}
-			remove(this.intents.keySet().iterator().next());
+			remove(this.intents.firstEntry().getKey());
 		}
 		this.intents.put(node, new Intent(type, time, now));
 		return true;

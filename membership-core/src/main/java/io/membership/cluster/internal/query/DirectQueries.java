@@ -3,9 +3,9 @@ package io.membership.cluster.internal.query;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
 
 import io.membership.gossip.internal.rules.MessageChecks;
 import io.membership.internal.spi.MemoryBudget;
@@ -46,7 +46,7 @@ final class DirectQueries {
 	private final Map<Sender, ReplayWindow> replayWindows = new HashMap<>();
 
 	/** The oldest reply comes first. */
-	private final Map<QueryKey, byte[]> cachedReplies = new LinkedHashMap<>();
+	private final SequencedMap<QueryKey, byte[]> cachedReplies = new LinkedHashMap<>();
 
 	private final RateLimit idleSweepRateLimit = new RateLimit(MAX_QUERY_START_DELAY);
 
@@ -119,10 +119,8 @@ final class DirectQueries {
 	}
 
 	private void evictOldestReplies() {
-		Iterator<byte[]> oldest = this.cachedReplies.values().iterator();
-		while (oldest.hasNext() && this.memory.used() > this.memory.limit()) {
-			this.memory.adjustUsed(-oldest.next().length - REPLY_OVERHEAD_BYTES);
-			oldest.remove();
+		while (!this.cachedReplies.isEmpty() && this.memory.used() > this.memory.limit()) {
+			this.memory.adjustUsed(-this.cachedReplies.pollFirstEntry().getValue().length - REPLY_OVERHEAD_BYTES);
 		}
 	}
 

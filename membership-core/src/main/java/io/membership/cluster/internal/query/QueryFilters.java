@@ -59,12 +59,13 @@ record QueryFilters(boolean nodeFiltersMatch, List<SerfMessage.TagFilter> tagFil
 		List<SerfMessage.TagFilter> tags = new ArrayList<>();
 		for (byte[] encoded : filters) {
 			try {
-				SerfMessage.Filter filter = SerfCodec.decodeFilter(encoded);
-				if (filter instanceof SerfMessage.TagFilter tag) {
-					tags.add(tag);
-				}
-				else if (!(filter instanceof SerfMessage.NodeFilter nodes && nodes.nodes().contains(self))) {
-					return MATCH_NONE;
+				switch (SerfCodec.decodeFilter(encoded)) {
+					case SerfMessage.TagFilter tag -> tags.add(tag);
+					case SerfMessage.NodeFilter(var nodes) when nodes.contains(self) -> {
+					}
+					case SerfMessage.NodeFilter _, SerfMessage.UnknownFilter _ -> {
+						return MATCH_NONE;
+					}
 				}
 			}
 			catch (WireException ex) {

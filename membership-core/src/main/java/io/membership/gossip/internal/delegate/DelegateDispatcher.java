@@ -230,14 +230,12 @@ public final class DelegateDispatcher {
 	}
 
 	static void call(Delegates delegates, Notice notice) {
-		if (notice instanceof Notice.Change change && delegates.events() != null) {
-			delegates.events().memberEvent(change.event());
-		}
-		else if (notice instanceof Notice.Message message && delegates.user() != null) {
-			delegates.user().message(message.payload());
-		}
-		else if (notice instanceof Notice.Call call) {
-			call.work().run();
+		switch (notice) {
+			case Notice.Change change when delegates.events() != null -> delegates.events().memberEvent(change.event());
+			case Notice.Message message when delegates.user() != null -> delegates.user().message(message.payload());
+			case Notice.Call call -> call.work().run();
+			case Notice.Change _, Notice.Message _ -> {
+			}
 		}
 	}
 

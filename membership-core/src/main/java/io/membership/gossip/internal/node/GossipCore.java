@@ -327,12 +327,12 @@ public final class GossipCore {
 
 	Subscription subscribe(String name, MemberlistListener listener, boolean paused, Predicate<Notice> wanted) {
 		return this.subscribers.add(name, (notice) -> {
-			if (notice instanceof Notice.Change change) {
-				listener.memberEvent(change.event());
-			}
-			else if (notice instanceof Notice.Message message) {
+			switch (notice) {
+				case Notice.Change change -> listener.memberEvent(change.event());
 				// A listener may modify the array, so each one gets a copy.
-				listener.message(message.payload().clone());
+				case Notice.Message message -> listener.message(message.payload().clone());
+				case Notice.Call _ -> {
+				}
 			}
 		}, paused, wanted, true);
 	}

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -29,7 +29,7 @@ public final class LostMembers {
 
 	private final MemberTable table;
 
-	private final Map<String, Lost> byName = new LinkedHashMap<>();
+	private final SequencedMap<String, Lost> byName = new LinkedHashMap<>();
 
 	private Runnable onReturn = () -> {
 	};
@@ -67,7 +67,7 @@ public final class LostMembers {
 	public void remember(String name, InetSocketAddress address) {
 		this.byName.put(name, new Lost(name, address, this.context.now()));
 		if (this.byName.size() > MAX_LOST) {
-			this.byName.remove(this.byName.keySet().iterator().next());
+			this.byName.pollFirstEntry();
 		}
 	}
 

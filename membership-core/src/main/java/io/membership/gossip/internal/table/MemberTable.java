@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -56,7 +57,7 @@ public final class MemberTable {
 	/**
 	 * Failed and left nodes, the longest gone first.
 	 */
-	private final Set<NodeRecord> goneNodes = new LinkedHashSet<>();
+	private final SequencedSet<NodeRecord> goneNodes = new LinkedHashSet<>();
 
 	private Consumer<Member> removalListener = (member) -> {
 	};
@@ -273,7 +274,7 @@ public final class MemberTable {
 	@Nullable NodeRecord longestGone() {
 		// When the table is full, each alive message about an unknown node calls this, so
 		// it must not scan the table.
-		return this.goneNodes.isEmpty() ? null : this.goneNodes.iterator().next();
+		return this.goneNodes.isEmpty() ? null : this.goneNodes.getFirst();
 	}
 
 	/**
@@ -283,7 +284,7 @@ public final class MemberTable {
 	public void trimGone() {
 		long youngestNanos = this.context.config().gossip().toTheDeadTime().toNanos();
 		while (this.goneNodes.size() > Math.max(MIN_GONE_KEPT, 2 * this.presentCount)) {
-			NodeRecord oldest = this.goneNodes.iterator().next();
+			NodeRecord oldest = this.goneNodes.getFirst();
 			if (this.context.now() - oldest.statusChangedNanos < youngestNanos) {
 				break;
 			}

@@ -8,7 +8,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-import io.membership.internal.spi.DaemonThreads;
 import io.membership.internal.spi.Futures;
 
 /** A blocking lookup on its own thread. */
@@ -17,14 +16,14 @@ final class PendingLookup<T> {
 	private final CompletableFuture<List<T>> result = new CompletableFuture<>();
 
 	PendingLookup(Callable<List<T>> lookup) {
-		DaemonThreads.create("membership-dns", () -> {
+		Thread.ofPlatform().daemon().name("membership-dns").start(() -> {
 			try {
 				this.result.complete(lookup.call());
 			}
 			catch (Throwable ex) {
 				this.result.completeExceptionally(ex);
 			}
-		}).start();
+		});
 	}
 
 	/** Returns whether the lookup ends within a time. */

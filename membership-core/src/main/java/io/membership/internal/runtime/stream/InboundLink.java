@@ -187,7 +187,7 @@ final class InboundLink implements Connection.Listener {
 		this.admitted = true;
 		this.permit.leaveLimit();
 		if (this.engine.inboundLinks.size() >= MAX_LINKS) {
-			this.engine.inboundLinks.iterator().next().abort();
+			this.engine.inboundLinks.getFirst().abort();
 		}
 	}
 

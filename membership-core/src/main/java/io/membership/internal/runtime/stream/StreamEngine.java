@@ -5,6 +5,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
@@ -44,7 +45,7 @@ public final class StreamEngine {
 	final ByteBudget linkBudget;
 
 	/** The links that have been admitted, the idlest first. */
-	final Set<InboundLink> inboundLinks = new LinkedHashSet<>();
+	final SequencedSet<InboundLink> inboundLinks = new LinkedHashSet<>();
 
 	final Set<OutboundStream> outboundStreams = new LinkedHashSet<>();
 

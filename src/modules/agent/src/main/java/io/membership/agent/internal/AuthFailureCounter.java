@@ -3,7 +3,7 @@ package io.membership.agent.internal;
 import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -21,7 +21,7 @@ final class AuthFailureCounter {
 
 	private final LongSupplier nanoClock;
 
-	private final Map<Object, FailureWindow> failuresByNetwork = new LinkedHashMap<>();
+	private final SequencedMap<Object, FailureWindow> failuresByNetwork = new LinkedHashMap<>();
 
 	private record FailureWindow(long startNanos, int count) {
 	}
@@ -43,7 +43,7 @@ final class AuthFailureCounter {
 		this.failuresByNetwork.merge(ClientNetwork.of(address), new FailureWindow(this.nanoClock.getAsLong(), 1),
 				(old, one) -> new FailureWindow(old.startNanos(), old.count() + 1));
 		if (this.failuresByNetwork.size() > MAX_TRACKED_NETWORKS) {
-			this.failuresByNetwork.remove(this.failuresByNetwork.keySet().iterator().next());
+			this.failuresByNetwork.pollFirstEntry();
 		}
 	}
 

@@ -74,9 +74,7 @@ final class ClusterCommands {
 	 * Runs on a thread that outlives both the server and the application context.
 	 */
 	private void notifyApplicationOfLeave() {
-		Thread thread = new Thread(this.context.application()::onMemberLeft, "membership-rpc-left");
-		thread.setDaemon(false);
-		thread.start();
+		Thread.ofPlatform().daemon(false).name("membership-rpc-left").start(this.context.application()::onMemberLeft);
 	}
 
 	CompletionStage<RpcReply> updateTags(StructReader body) throws IOException {

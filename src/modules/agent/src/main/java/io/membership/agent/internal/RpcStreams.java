@@ -80,20 +80,31 @@ final class RpcStreams {
 
 	/** Called on the cluster's listener threads. */
 	private void forwardEvent(SerfEvent event, EventFilter filter, RecordBuffer buffer) {
-		if (event instanceof SerfEvent.MembersChanged change && filter.matches(change)) {
-			IpcWriter record = new IpcWriter().map(2).key("Event").text(change.type().serfName()).key("Members");
-			buffer.offer(MemberWriter.write(record, change.members()));
+		if (!filter.matches(event)) {
+			return;
 		}
-		else if (event instanceof SerfEvent.User user && filter.matchesUser(user.name())) {
-			IpcWriter record = new IpcWriter().map(5).key("Coalesce").bool(user.coalesce()).key("Event").text("user");
-			record.key("LTime").unsigned(user.time()).key("Name").text(user.name());
-			buffer.offer(record.key("Payload").bytes(user.payload()));
-		}
-		else if (event instanceof SerfEvent.Query asked && filter.matchesQuery(asked.query().name())) {
-			ReceivedQuery query = asked.query();
-			IpcWriter record = new IpcWriter().map(5).key("Event").text("query");
-			record.key("ID").unsigned(this.queries.add(query)).key("LTime").unsigned(query.time());
-			buffer.offer(record.key("Name").text(query.name()).key("Payload").bytes(query.payload()));
+		switch (event) {
+			case SerfEvent.MembersChanged change -> {
+				IpcWriter record = new IpcWriter().map(2).key("Event").text(change.type().serfName()).key("Members");
+				buffer.offer(MemberWriter.write(record, change.members()));
+			}
+			case SerfEvent.User user -> {
+				IpcWriter record = new IpcWriter().map(5)
+					.key("Coalesce")
+					.bool(user.coalesce())
+					.key("Event")
+					.text("user");
+				record.key("LTime").unsigned(user.time()).key("Name").text(user.name());
+				buffer.offer(record.key("Payload").bytes(user.payload()));
+			}
+			case SerfEvent.Query(ReceivedQuery query) -> {
+				IpcWriter record = new IpcWriter().map(5).key("Event").text("query");
+				record.key("ID").unsigned(this.queries.add(query)).key("LTime").unsigned(query.time());
+				buffer.offer(record.key("Name").text(query.name()).key("Payload").bytes(query.payload()));
+			}
+			case SerfEvent.NameConflict _ -> {
+				// Serf has no such event.
+			}
 		}
 	}
 

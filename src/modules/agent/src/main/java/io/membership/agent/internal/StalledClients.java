@@ -1,7 +1,7 @@
 package io.membership.agent.internal;
 
 import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.SequencedSet;
 
 /**
  * Limits the bytes that wait for all clients whose sockets are full. Beyond the limit, it
@@ -14,7 +14,7 @@ final class StalledClients {
 	private static final long MAX_UNSENT_BYTES = 8 * 1024 * 1024;
 
 	/** In the order in which they have stalled. */
-	private final Set<Client> clients = new LinkedHashSet<>();
+	private final SequencedSet<Client> clients = new LinkedHashSet<>();
 
 	void add(Client client) {
 		this.clients.add(client);
@@ -29,7 +29,7 @@ final class StalledClients {
 		// One client may exceed the limit, or a larger reply could never be sent.
 		while (this.clients.size() > 1
 				&& this.clients.stream().mapToLong(Client::unsentBytes).sum() > MAX_UNSENT_BYTES) {
-			Client longest = this.clients.iterator().next();
+			Client longest = this.clients.getFirst();
 			remove(longest);
 			longest.disconnectStalledClient();
 		}

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Condition;
@@ -75,7 +76,7 @@ final class Outbox {
 	 * The early copies that wait for room. They need no limit, because their transactions
 	 * hold the same arrays.
 	 */
-	private final Set<byte[]> waitingEarlyCopies = new LinkedHashSet<>();
+	private final SequencedSet<byte[]> waitingEarlyCopies = new LinkedHashSet<>();
 
 	/** The unsent messages that are early copies. */
 	private final Set<byte[]> queuedEarlyCopies = new HashSet<>();
@@ -184,8 +185,7 @@ final class Outbox {
 
 	private void admitEarlyCopies() {
 		while (!this.closed && !this.waitingEarlyCopies.isEmpty() && this.queuedEarlyCopyBytes < MAX_EARLY_COPY_BYTES) {
-			byte[] oldest = this.waitingEarlyCopies.iterator().next();
-			this.waitingEarlyCopies.remove(oldest);
+			byte[] oldest = this.waitingEarlyCopies.removeFirst();
 			this.queuedEarlyCopies.add(oldest);
 			this.queuedEarlyCopyBytes += oldest.length + MESSAGE_OVERHEAD_BYTES;
 			enqueueMessage(oldest);

@@ -17,28 +17,27 @@ public final class Descriptions {
 	}
 
 	public static String of(Object entry) {
-		if (entry instanceof MemberlistEvent event) {
-			return of(event.type(), event.member().name());
-		}
-		return (entry instanceof SerfEvent event) ? of(event) : entry.toString();
+		return switch (entry) {
+			case MemberlistEvent event -> of(event.type(), event.member().name());
+			case SerfEvent event -> of(event);
+			default -> entry.toString();
+		};
 	}
 
 	private static String of(SerfEvent event) {
-		if (event instanceof SerfEvent.MembersChanged change) {
-			String names = change.members().stream().map(ClusterMember::name).collect(Collectors.joining(", "));
-			return (change.statusOnly() && change.type() == MemberChange.UPDATED)
-					? "sees " + names + " as " + change.members().get(0).status().serfName() : of(change.type(), names);
-		}
-		if (event instanceof SerfEvent.User user) {
-			return "receives the event '" + user.name() + "' " + new String(user.payload(), StandardCharsets.UTF_8);
-		}
-		if (event instanceof SerfEvent.Query query) {
-			return "receives the query '" + query.query().name() + "' of " + query.query().source();
-		}
-		if (event instanceof SerfEvent.NameConflict conflict) {
-			return (conflict.lost() ? "loses" : "keeps") + " the name " + conflict.name();
-		}
-		return event.toString();
+		return switch (event) {
+			case SerfEvent.MembersChanged change -> {
+				String names = change.members().stream().map(ClusterMember::name).collect(Collectors.joining(", "));
+				yield (change.statusOnly() && change.type() == MemberChange.UPDATED)
+						? "sees " + names + " as " + change.members().get(0).status().serfName()
+						: of(change.type(), names);
+			}
+			case SerfEvent.User user ->
+				"receives the event '" + user.name() + "' " + new String(user.payload(), StandardCharsets.UTF_8);
+			case SerfEvent.Query(var query) -> "receives the query '" + query.name() + "' of " + query.source();
+			case SerfEvent.NameConflict conflict ->
+				(conflict.lost() ? "loses" : "keeps") + " the name " + conflict.name();
+		};
 	}
 
 	private static String of(MemberChange type, String names) {

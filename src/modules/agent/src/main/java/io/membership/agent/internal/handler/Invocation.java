@@ -45,30 +45,31 @@ record Invocation(String eventDescription, Map<String, String> environment, byte
 		environment.put("SERF_SELF_NAME", escape(selfName));
 		environment.put("SERF_SELF_ROLE", escape(selfTags.getOrDefault(ROLE_TAG, "")));
 		selfTags.forEach((tag, value) -> environment.putIfAbsent(tagVariableName(tag), escape(value)));
-		if (event instanceof SerfEvent.MembersChanged membership) {
-			String type = membership.type().serfName();
-			environment.put("SERF_EVENT", type);
-			String lines = membership.members()
-				.stream()
-				.map(Invocation::formatMemberLine)
-				.collect(Collectors.joining());
-			return new Invocation(type, environment, lines.getBytes(StandardCharsets.UTF_8), null);
-		}
-		if (event instanceof SerfEvent.User user) {
-			environment.put("SERF_EVENT", "user");
-			environment.put("SERF_USER_EVENT", escape(user.name()));
-			environment.put("SERF_USER_LTIME", Long.toUnsignedString(user.time()));
-			return new Invocation("user:" + user.name(), environment, withTrailingNewline(user.payload()), null);
-		}
-		if (event instanceof SerfEvent.Query asked) {
-			ReceivedQuery query = asked.query();
-			environment.put("SERF_EVENT", "query");
-			environment.put("SERF_QUERY_NAME", escape(query.name()));
-			environment.put("SERF_QUERY_LTIME", Long.toUnsignedString(query.time()));
-			return new Invocation("query:" + query.name(), environment, withTrailingNewline(query.payload()), query);
-		}
-		throw new IllegalArgumentException(
-				"Event handlers do not support the event type " + event.getClass().getSimpleName());
+		return switch (event) {
+			case SerfEvent.MembersChanged membership -> {
+				String type = membership.type().serfName();
+				environment.put("SERF_EVENT", type);
+				String lines = membership.members()
+					.stream()
+					.map(Invocation::formatMemberLine)
+					.collect(Collectors.joining());
+				yield new Invocation(type, environment, lines.getBytes(StandardCharsets.UTF_8), null);
+			}
+			case SerfEvent.User user -> {
+				environment.put("SERF_EVENT", "user");
+				environment.put("SERF_USER_EVENT", escape(user.name()));
+				environment.put("SERF_USER_LTIME", Long.toUnsignedString(user.time()));
+				yield new Invocation("user:" + user.name(), environment, withTrailingNewline(user.payload()), null);
+			}
+			case SerfEvent.Query(ReceivedQuery query) -> {
+				environment.put("SERF_EVENT", "query");
+				environment.put("SERF_QUERY_NAME", escape(query.name()));
+				environment.put("SERF_QUERY_LTIME", Long.toUnsignedString(query.time()));
+				yield new Invocation("query:" + query.name(), environment, withTrailingNewline(query.payload()), query);
+			}
+			case SerfEvent.NameConflict _ ->
+				throw new IllegalArgumentException("Event handlers do not support the event type NameConflict");
+		};
 	}
 
 	/**

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 
 import io.membership.gossip.CidrBlock;
-import io.membership.internal.spi.DaemonThreads;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +37,7 @@ final class MdnsAnnouncement implements AutoCloseable {
 
 	private final MdnsResponder responder;
 
-	private final Thread thread = DaemonThreads.create("membership-mdns", this::answerQueries);
+	private final Thread thread = Thread.ofPlatform().daemon().name("membership-mdns").unstarted(this::answerQueries);
 
 	private MdnsAnnouncement(DatagramChannel channel, MdnsResponder responder) {
 		this.channel = channel;

@@ -1,8 +1,8 @@
 package io.membership.bus.internal.cache;
 
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -50,7 +50,7 @@ final class CacheHandle implements Cache {
 	private final boolean forAnnotation = CacheAdviceMarker.isInCacheAdvice();
 
 	/** The times of the misses, oldest first. Guarded by itself. */
-	private final Map<Miss, Long> missTimes = new LinkedHashMap<>();
+	private final SequencedMap<Miss, Long> missTimes = new LinkedHashMap<>();
 
 	CacheHandle(Cache target, ListedCache listedCache, DefaultClusterCaches caches) {
 		this.target = target;
@@ -142,7 +142,7 @@ final class CacheHandle implements Cache {
 			// time, because the put may come from the oldest load.
 			this.missTimes.merge(miss, time, (miss.threadId() == ANY_THREAD) ? Math::min : Math::max);
 			if (this.missTimes.size() > MAX_TRACKED_MISSES) {
-				this.missTimes.remove(this.missTimes.keySet().iterator().next());
+				this.missTimes.pollFirstEntry();
 			}
 		}
 	}

@@ -123,19 +123,18 @@ final class CacheKeys {
 		}
 		Assert.isTrue(!(key instanceof SimpleKey) || key.equals(SimpleKey.EMPTY),
 				"the default key of several parameters cannot be sent; use a key expression such as {#first, #second}");
-		Type type = typeOf(key);
-		if (type instanceof Value value) {
-			out.add(value.name());
-			out.add(value.format().apply(key));
-		}
-		else if (type instanceof Composite composite) {
-			Collection<?> parts = composite.toParts().apply(key);
-			out.add(composite.name());
-			out.add(Integer.toString(parts.size()));
-			parts.forEach((part) -> writeKey(part, out, depth + 1));
-		}
-		else {
-			throw new IllegalArgumentException(key.getClass().getName() + " is not supported in a key");
+		switch (typeOf(key)) {
+			case Value value -> {
+				out.add(value.name());
+				out.add(value.format().apply(key));
+			}
+			case Composite composite -> {
+				Collection<?> parts = composite.toParts().apply(key);
+				out.add(composite.name());
+				out.add(Integer.toString(parts.size()));
+				parts.forEach((part) -> writeKey(part, out, depth + 1));
+			}
+			case null -> throw new IllegalArgumentException(key.getClass().getName() + " is not supported in a key");
 		}
 	}
 
@@ -165,18 +164,18 @@ final class CacheKeys {
 		if (name.equals(NULL_MARKER)) {
 			return null;
 		}
-		Type type = this.typesByName.get(name);
-		if (type instanceof Value value) {
-			return value.parse().apply(in.next());
-		}
-		if (type instanceof Composite composite) {
-			List<@Nullable Object> parts = new ArrayList<>();
-			for (int left = Integer.parseInt(in.next()); left > 0; left--) {
-				parts.add(readKey(in, depth + 1));
+		return switch (this.typesByName.get(name)) {
+			case Value value -> value.parse().apply(in.next());
+			case Composite composite -> {
+				List<@Nullable Object> parts = new ArrayList<>();
+				for (int left = Integer.parseInt(in.next()); left > 0; left--) {
+					parts.add(readKey(in, depth + 1));
+				}
+				yield composite.fromParts().apply(parts);
 			}
-			return composite.fromParts().apply(parts);
-		}
-		throw new IllegalArgumentException("this member has not used the type " + name + " in a key yet");
+			case null ->
+				throw new IllegalArgumentException("this member has not used the type " + name + " in a key yet");
+		};
 	}
 
 	private @Nullable Type typeOf(Object key) {

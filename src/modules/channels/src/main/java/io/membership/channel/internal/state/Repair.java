@@ -1,9 +1,8 @@
 package io.membership.channel.internal.state;
 
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.SequencedSet;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ChannelMetrics.Counter;
@@ -63,10 +62,10 @@ final class Repair {
 	 * Members that are chosen before a random one, because they are new or have changes
 	 * that this member lacks.
 	 */
-	private final Set<String> preferredPeers = new LinkedHashSet<>();
+	private final SequencedSet<String> preferredPeers = new LinkedHashSet<>();
 
 	/** Members to exchange states with when they appear. */
-	private final Set<String> awaitedMembers = new LinkedHashSet<>();
+	private final SequencedSet<String> awaitedMembers = new LinkedHashSet<>();
 
 	private long latestExchange;
 
@@ -122,7 +121,7 @@ final class Repair {
 	void deferExchangeIfAbsent(String member) {
 		if (this.holders.get(member) == null && this.awaitedMembers.add(member)
 				&& this.awaitedMembers.size() > MAX_AWAITED_MEMBERS) {
-			this.awaitedMembers.remove(this.awaitedMembers.iterator().next());
+			this.awaitedMembers.removeFirst();
 		}
 	}
 
@@ -262,10 +261,8 @@ final class Repair {
 	 * before it.
 	 */
 	private @Nullable ClusterMember takePreferredPeer() {
-		Iterator<String> names = this.preferredPeers.iterator();
-		while (names.hasNext()) {
-			ClusterMember member = this.holders.get(names.next());
-			names.remove();
+		while (!this.preferredPeers.isEmpty()) {
+			ClusterMember member = this.holders.get(this.preferredPeers.removeFirst());
 			if (member != null) {
 				return member;
 			}

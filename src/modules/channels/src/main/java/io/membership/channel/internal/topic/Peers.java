@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedSet;
 
 import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicPacket.Route;
@@ -52,7 +52,7 @@ final class Peers {
 	private final List<Peer> present = new ArrayList<>();
 
 	/** Failed and ended runs, the longest absent first. */
-	private final Set<Peer> absent = new LinkedHashSet<>();
+	private final SequencedSet<Peer> absent = new LinkedHashSet<>();
 
 	private long lastTimestampMicros;
 
@@ -116,8 +116,7 @@ final class Peers {
 		if (this.absent.size() <= MIN_RETAINED_ABSENT_PEERS + this.present.size()) {
 			return null;
 		}
-		Peer oldest = this.absent.iterator().next();
-		this.absent.remove(oldest);
+		Peer oldest = this.absent.removeFirst();
 		this.byId.remove(oldest.id);
 		this.latestByName.remove(oldest.name, oldest);
 		return oldest;

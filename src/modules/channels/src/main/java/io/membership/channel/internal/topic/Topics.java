@@ -173,11 +173,9 @@ public final class Topics {
 		Peer from = this.peers.get(route.from());
 		if (from != null && route.to() == this.peers.localId) {
 			from.knowsLocalRun = true;
-			if (message instanceof Data data) {
-				receive(from, data);
-			}
-			else if (message instanceof Status status) {
-				receive(from, status);
+			switch (message) {
+				case Data data -> receive(from, data);
+				case Status status -> receive(from, status);
 			}
 		}
 		else if (from != null && route.via() == this.peers.localId) {

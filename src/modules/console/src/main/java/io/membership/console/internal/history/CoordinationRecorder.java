@@ -2,6 +2,7 @@ package io.membership.console.internal.history;
 
 import io.membership.jobs.QuorumStatus;
 import io.membership.jobs.event.CoordinationApplicationEvent;
+import io.membership.jobs.event.OwnersChangedEvent;
 import io.membership.jobs.event.QuorumLostEvent;
 import io.membership.jobs.event.QuorumRestoredEvent;
 
@@ -20,13 +21,16 @@ public final class CoordinationRecorder
 
 	@Override
 	public void onApplicationEvent(CoordinationApplicationEvent event) {
-		if (event instanceof QuorumRestoredEvent restored) {
-			this.history.add("quorum", null, null, describeQuorum(restored.getStatus()));
-		}
-		else if (event instanceof QuorumLostEvent lost) {
-			QuorumStatus status = lost.getStatus();
-			this.history.add("quorum-lost", null, null, (status.answering() < status.required())
-					? describeQuorum(status) : "This member was paused, lost contact, or left the cluster");
+		switch (event) {
+			case QuorumRestoredEvent restored ->
+				this.history.add("quorum", null, null, describeQuorum(restored.getStatus()));
+			case QuorumLostEvent lost -> {
+				QuorumStatus status = lost.getStatus();
+				this.history.add("quorum-lost", null, null, (status.answering() < status.required())
+						? describeQuorum(status) : "This member was paused, lost contact, or left the cluster");
+			}
+			case OwnersChangedEvent _ -> {
+			}
 		}
 	}
 

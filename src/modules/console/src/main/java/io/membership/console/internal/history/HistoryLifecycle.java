@@ -4,7 +4,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-import io.membership.internal.spi.DaemonThreads;
 import io.membership.spring.internal.spi.LocalNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +33,7 @@ public final class HistoryLifecycle
 	private final HistoryRecorder recorder;
 
 	private final ScheduledExecutorService scheduler = Executors
-		.newSingleThreadScheduledExecutor((task) -> DaemonThreads.create("cluster-history", task));
+		.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("cluster-history").factory());
 
 	/** Starts recording. Closing the context closes all streams. */
 	public HistoryLifecycle(ApplicationContext context, LocalNode node) {

@@ -70,11 +70,15 @@ public final class CheckScheduler {
 	/** Starts the checks of a registered service that are not running yet. */
 	public void startChecks(LocalServiceState.RegisteredService service) {
 		for (LocalCheck check : service.checks()) {
-			if (check.definition() instanceof CheckDefinition.Http http && check.tryMarkStarted()) {
-				scheduleFirstRun(service.id(), check, http.interval(), http.timeout());
+			if (!check.tryMarkStarted()) {
+				continue;
 			}
-			else if (check.definition() instanceof CheckDefinition.Tcp tcp && check.tryMarkStarted()) {
-				scheduleFirstRun(service.id(), check, tcp.interval(), tcp.timeout());
+			switch (check.definition()) {
+				case CheckDefinition.Http http ->
+					scheduleFirstRun(service.id(), check, http.interval(), http.timeout());
+				case CheckDefinition.Tcp tcp -> scheduleFirstRun(service.id(), check, tcp.interval(), tcp.timeout());
+				case CheckDefinition.Ttl _ -> {
+				}
 			}
 		}
 		Duration deregisterAfter = service.rules().deregisterAfter();

@@ -57,14 +57,15 @@ public final class SocketCheckProbe implements CheckProbe {
 
 	@Override
 	public void probe(CheckDefinition check, Consumer<Result> found) {
-		if (check instanceof CheckDefinition.Http http) {
+		switch (check) {
 			// Resolve the host first, so that the HTTP client finds it in the JVM's DNS
 			// cache. A slow lookup would otherwise block a thread that all checks share.
-			resolveAndProbe(http.url().getHost(), http.timeout(), found, (address, result) -> probeHttp(http, result));
-		}
-		else if (check instanceof CheckDefinition.Tcp tcp) {
-			resolveAndProbe(tcp.host(), tcp.timeout(), found,
+			case CheckDefinition.Http http -> resolveAndProbe(http.url().getHost(), http.timeout(), found,
+					(address, result) -> probeHttp(http, result));
+			case CheckDefinition.Tcp tcp -> resolveAndProbe(tcp.host(), tcp.timeout(), found,
 					(address, result) -> probeTcp(new InetSocketAddress(address, tcp.port()), result));
+			case CheckDefinition.Ttl _ -> {
+			}
 		}
 	}
 

@@ -1,10 +1,9 @@
 package io.membership.catalog.internal.replica;
 
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.function.Predicate;
 
 import io.membership.channel.StateChannel;
@@ -29,7 +28,7 @@ final class CatalogOverflow {
 	private final RateLimit warningRateLimit = new RateLimit(Duration.ofMinutes(5));
 
 	/** The owners to ask directly, because other members may have had no room either. */
-	private final Set<String> ownersToRefetch = new LinkedHashSet<>();
+	private final SequencedSet<String> ownersToRefetch = new LinkedHashSet<>();
 
 	private final NodeRuntime runtime;
 
@@ -68,10 +67,8 @@ final class CatalogOverflow {
 			OwnerRecord record = this.records.get(owner);
 			return record == null || record.isComplete();
 		});
-		Iterator<String> owners = this.ownersToRefetch.iterator();
-		for (int i = 0; i < MAX_OWNERS_PER_REFETCH && owners.hasNext(); i++) {
-			channel.exchangeSoon(owners.next());
-			owners.remove();
+		for (int i = 0; i < MAX_OWNERS_PER_REFETCH && !this.ownersToRefetch.isEmpty(); i++) {
+			channel.exchangeSoon(this.ownersToRefetch.removeFirst());
 		}
 		List<String> reopened = this.records.markOmittedForRefetch(this.isMemberPresent);
 		if (this.ownersToRefetch.addAll(reopened)) {

@@ -6,7 +6,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.membership.discovery.ServiceEvent;
-import io.membership.internal.spi.DaemonThreads;
 import io.membership.spring.internal.spi.LocalNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -111,7 +110,7 @@ public final class CatalogHeartbeat
 	 */
 	private static ScheduledExecutorService startTimer() {
 		ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
-				(task) -> DaemonThreads.create("membership-heartbeat", task));
+				Thread.ofPlatform().daemon().name("membership-heartbeat").factory());
 		timer.prestartCoreThread();
 		return timer;
 	}

@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.membership.ConfigException;
-import io.membership.internal.spi.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +63,7 @@ final class HealthGroupMonitor implements AutoCloseable {
 	private final Semaphore wakeUpSignal = new Semaphore(0);
 
 	private final ThreadPoolExecutor executor = new ThreadPoolExecutor(0, MAX_THREADS, 1, TimeUnit.MINUTES,
-			new SynchronousQueue<>(), (task) -> DaemonThreads.create("membership-health-check", task));
+			new SynchronousQueue<>(), Thread.ofPlatform().daemon().name("membership-health-check").factory());
 
 	HealthGroupMonitor(ApplicationService service, String groupName, Callable<Optional<String>> check,
 			Duration timeout) {

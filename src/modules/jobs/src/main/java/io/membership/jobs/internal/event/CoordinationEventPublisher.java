@@ -22,11 +22,11 @@ public final class CoordinationEventPublisher extends ContextSubscriber {
 	}
 
 	private static CoordinationApplicationEvent toApplicationEvent(CoordinationEvent event) {
-		if (event instanceof CoordinationEvent.QuorumChanged changed) {
-			return (changed.status().state() == QuorumState.PRESENT) ? new QuorumRestoredEvent(changed.status())
-					: new QuorumLostEvent(changed.status());
-		}
-		return new OwnersChangedEvent(((CoordinationEvent.CandidatesChanged) event).candidates());
+		return switch (event) {
+			case CoordinationEvent.QuorumChanged(var status) ->
+				(status.state() == QuorumState.PRESENT) ? new QuorumRestoredEvent(status) : new QuorumLostEvent(status);
+			case CoordinationEvent.CandidatesChanged(var candidates) -> new OwnersChangedEvent(candidates);
+		};
 	}
 
 }

@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.membership.internal.spi.DaemonThreads;
 import io.membership.jobs.internal.JobsRuntime;
 import io.membership.jobs.internal.guard.GuardedJob.Call;
 import io.membership.jobs.internal.guard.GuardedJob.Outcome;
@@ -150,9 +149,10 @@ final class Guard implements MethodInterceptor {
 			}
 		}
 		if (this.ownershipWatcher == null) {
-			Thread watcher = DaemonThreads.create("membership-guard", this::watchOwnershipAndLateRuns);
-			watcher.start();
-			this.ownershipWatcher = watcher;
+			this.ownershipWatcher = Thread.ofPlatform()
+				.daemon()
+				.name("membership-guard")
+				.start(this::watchOwnershipAndLateRuns);
 		}
 		return job;
 	}
