@@ -1,6 +1,7 @@
 package io.membership.catalog;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import io.membership.catalog.internal.local.LazyHttpClient;
 import io.membership.catalog.internal.local.SocketCheckProbe;
 import io.membership.testing.Determinism;
 import io.membership.testing.MainClasses;
@@ -18,9 +19,9 @@ class ArchitectureTest {
 	private static final JavaClasses classes = MainClasses.in("io.membership");
 
 	@Test
-	void theCatalogIsDeterministicExceptForHealthCheckSockets() {
-		Determinism.check(classes
-			.that(resideInAPackage("io.membership.catalog..").and(not(belongToAnyOf(SocketCheckProbe.class)))));
+	void theCatalogIsDeterministicExceptForItsSockets() {
+		Determinism.check(classes.that(resideInAPackage("io.membership.catalog..")
+			.and(not(belongToAnyOf(SocketCheckProbe.class, LazyHttpClient.class)))));
 	}
 
 	@Test

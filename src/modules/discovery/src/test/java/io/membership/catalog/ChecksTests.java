@@ -260,6 +260,26 @@ class ChecksTests {
 		assertThat(result(lost.get(49), "the result of the last").status()).isEqualTo(HealthStatus.PASSING);
 	}
 
+	@Test
+	void closingTheProbeFailsPendingAndLaterChecks() {
+		Duration hour = Duration.ofHours(1);
+		CountDownLatch answer = new CountDownLatch(1);
+		SocketCheckProbe closing = new SocketCheckProbe(this.threads, this::runAfter, (_) -> {
+			awaitUninterruptibly(answer);
+			return InetAddress.getLoopbackAddress();
+		});
+		CheckDefinition check = new CheckDefinition.Tcp("t", "slow", this.server.getAddress().getPort(), hour, hour);
+		try {
+			CompletableFuture<Result> pending = start(closing, check);
+			closing.close();
+			assertThat(result(pending, "the pending check").status()).isEqualTo(HealthStatus.CRITICAL);
+			assertThat(result(start(closing, check), "the later check").status()).isEqualTo(HealthStatus.CRITICAL);
+		}
+		finally {
+			answer.countDown();
+		}
+	}
+
 	private Result http(String path, int timeoutSeconds) throws Exception {
 		return find(new CheckDefinition.Http("h",
 				URI.create("http://127.0.0.1:" + this.server.getAddress().getPort() + path), Duration.ofSeconds(1),

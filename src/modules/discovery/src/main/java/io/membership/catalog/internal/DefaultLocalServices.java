@@ -36,7 +36,7 @@ public final class DefaultLocalServices implements LocalServices {
 	 * @throws IllegalArgumentException if it is too large to be registered
 	 */
 	public void checkSize(ServiceDefinition service) {
-		new EntryBudget(this.discovery.limits()).checkWithinLimits(service);
+		new EntryBudget(this.discovery.config().limits()).checkWithinLimits(service);
 	}
 
 	@Override

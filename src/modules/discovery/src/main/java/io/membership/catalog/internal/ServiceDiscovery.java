@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.membership.MemberStatus;
@@ -13,6 +14,7 @@ import io.membership.catalog.CatalogBackend;
 import io.membership.catalog.CatalogConfig;
 import io.membership.catalog.LocalServices;
 import io.membership.catalog.ServiceCatalog;
+import io.membership.catalog.internal.consul.ConsulCatalogBackend;
 import io.membership.catalog.internal.local.BackendSync;
 import io.membership.catalog.internal.local.CheckProbe;
 import io.membership.catalog.internal.local.CheckScheduler;
@@ -54,7 +56,8 @@ public final class ServiceDiscovery implements AutoCloseable {
 
 	/** The components that each start creates. */
 	public record Components(NodeRuntime runtime, LocalServiceState localState, Maintenances maintenances,
-			CheckScheduler checks, CatalogReplica replica, StateChannel channel, List<StateSyncer> syncers) {
+			CheckScheduler checks, CheckProbe probe, CatalogReplica replica, StateChannel channel,
+			List<StateSyncer> syncers) {
 	}
 
 	private final InternalCluster cluster;
@@ -85,8 +88,8 @@ public final class ServiceDiscovery implements AutoCloseable {
 		return new ServiceDiscovery(cluster, config, null);
 	}
 
-	CatalogConfig.Limits limits() {
-		return this.config.limits();
+	public CatalogConfig config() {
+		return this.config;
 	}
 
 	/**
@@ -119,10 +122,9 @@ public final class ServiceDiscovery implements AutoCloseable {
 					() -> this.cluster.memberlist().localMember().address().getAddress().getHostAddress(), syncers);
 		}
 		this.metrics.setBackendCount(syncers.size());
-		CheckScheduler checks = new CheckScheduler(local, runtime,
-				(this.checkProbe != null) ? this.checkProbe
-						: new SocketCheckProbe(runtime.blockingExecutor(),
-								(delay, task) -> runtime.schedule(delay.toNanos(), task)),
+		CheckProbe probe = (this.checkProbe != null) ? this.checkProbe : new SocketCheckProbe(
+				runtime.blockingExecutor(), (delay, task) -> runtime.schedule(delay.toNanos(), task));
+		CheckScheduler checks = new CheckScheduler(local, runtime, probe,
 				() -> this.cluster.memberlist().stalls().totalNanos());
 		// Queue this before opening the channel, so that the replica has its epoch when
 		// the channel first calls it.
@@ -141,7 +143,8 @@ public final class ServiceDiscovery implements AutoCloseable {
 			opened.run();
 		}
 		this.components
-			.set(new Components(runtime, local, maintenances, checks, replica, channel, List.copyOf(syncers)));
+			.set(new Components(runtime, local, maintenances, checks, probe, replica, channel, List.copyOf(syncers)));
+		forEachConsulBackend(ConsulCatalogBackend::reopen);
 		this.eventLoopCalls.open(runtime, runtime.blockingExecutor());
 		this.cluster.whenShutDown(this.eventLoopCalls::close);
 		runtime.execute(() -> {
@@ -195,15 +198,29 @@ public final class ServiceDiscovery implements AutoCloseable {
 	@Override
 	public void close() {
 		Components current = this.components.get();
-		if (!this.eventLoopCalls.isOpen() || current == null) {
+		if (current == null) {
 			return;
 		}
-		this.eventLoopCalls.close();
-		current.runtime().execute(() -> {
-			current.checks().stop();
-			current.syncers().forEach(StateSyncer::stop);
-		});
-		current.channel().close();
+		if (this.eventLoopCalls.isOpen()) {
+			this.eventLoopCalls.close();
+			current.runtime().execute(() -> {
+				current.checks().stop();
+				current.syncers().forEach(StateSyncer::stop);
+			});
+			current.channel().close();
+		}
+		// Do this last, so that the event loop ignores the calls that it aborts, and even
+		// if the member has already stopped.
+		current.probe().close();
+		forEachConsulBackend(ConsulCatalogBackend::close);
+	}
+
+	private void forEachConsulBackend(Consumer<ConsulCatalogBackend> action) {
+		for (CatalogBackend backend : this.config.backends()) {
+			if (backend instanceof ConsulCatalogBackend consul) {
+				action.accept(consul);
+			}
+		}
 	}
 
 	/** Dispatches calls to the event loop while service discovery is running. */

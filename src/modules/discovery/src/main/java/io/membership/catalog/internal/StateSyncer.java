@@ -105,6 +105,7 @@ public final class StateSyncer {
 
 	void stop() {
 		this.state = State.CLOSED;
+		this.target.onStopped();
 	}
 
 	private void reconcile() {

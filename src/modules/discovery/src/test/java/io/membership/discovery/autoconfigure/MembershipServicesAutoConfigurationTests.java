@@ -2,6 +2,8 @@ package io.membership.discovery.autoconfigure;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 import io.membership.ConfigException;
 import io.membership.catalog.CatalogConfig;
@@ -269,6 +271,15 @@ class MembershipServicesAutoConfigurationTests {
 			.run((context) -> assertThat(Throwables.getStackTrace(context.getStartupFailure()))
 				.contains("services.consul.url")
 				.doesNotContain("c0ffee"));
+	}
+
+	@Test
+	void aCustomizerIsCalledOnceAndItsResultIsTheBean() {
+		List<CatalogConfig> results = new ArrayList<>();
+		this.runner.withBean(CatalogConfigCustomizer.class, () -> (config) -> {
+			results.add(config.withExchangeInterval(Duration.ofSeconds(7)));
+			return results.getLast();
+		}).run((context) -> assertThat(results).singleElement().isSameAs(context.getBean(CatalogConfig.class)));
 	}
 
 	@Test

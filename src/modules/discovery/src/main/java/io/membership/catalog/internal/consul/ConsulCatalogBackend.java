@@ -20,6 +20,7 @@ import io.membership.catalog.CatalogBackend;
 import io.membership.catalog.HealthStatus;
 import io.membership.catalog.ServiceDefinition;
 import io.membership.catalog.ServiceEntry;
+import io.membership.catalog.internal.local.LazyHttpClient;
 import io.membership.catalog.internal.local.TruncatingBodySubscriber;
 import io.membership.internal.spi.SafeText;
 import io.membership.internal.spi.WorkerPool;
@@ -48,7 +49,7 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 
 	private final ConsulConfig config;
 
-	private final HttpClient client;
+	private volatile Connection connection;
 
 	private final Map<String, ConsulService> registrationsByLocalId = new ConcurrentHashMap<>();
 
@@ -56,14 +57,19 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 	public ConsulCatalogBackend(Supplier<String> memberName, ConsulConfig config) {
 		this.memberName = memberName;
 		this.config = config;
-		this.client = HttpClient.newBuilder()
-			.followRedirects(HttpClient.Redirect.NEVER)
-			.version(HttpClient.Version.HTTP_1_1)
-			// With the default executor, the client shuts down permanently if the process
-			// cannot start a thread.
-			.executor(new WorkerPool("membership-consul"))
-			.connectTimeout(config.timeout())
-			.build();
+		this.connection = Connection.of(config);
+	}
+
+	/** Makes a closed backend usable again. */
+	public void reopen() {
+		close();
+		this.connection = Connection.of(this.config);
+	}
+
+	/** Fails pending and later calls, and ends the threads. Does not block. */
+	public void close() {
+		this.connection.client().close();
+		this.connection.workers().close();
 	}
 
 	@Override
@@ -199,8 +205,9 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 		if (token != null) {
 			request.header("X-Consul-Token", token);
 		}
-		return this.client.sendAsync(request.build(), (info) -> HttpResponse.BodySubscribers
-			.mapping(new TruncatingBodySubscriber(MAX_RESPONSE_BYTES), ConsulCatalogBackend::requireCompleteBody));
+		return this.connection.client()
+			.sendAsync(request.build(), (info) -> HttpResponse.BodySubscribers
+				.mapping(new TruncatingBodySubscriber(MAX_RESPONSE_BYTES), ConsulCatalogBackend::requireCompleteBody));
 	}
 
 	private static String requireCompleteBody(String body) {
@@ -228,6 +235,19 @@ public final class ConsulCatalogBackend implements CatalogBackend {
 					new IOException("Consul responded with " + response.statusCode() + ": " + SafeText.of(reason)));
 		}
 		return response.body();
+	}
+
+	private record Connection(LazyHttpClient client, WorkerPool workers) {
+
+		static Connection of(ConsulConfig config) {
+			// With the default executor, the client shuts down permanently if the process
+			// cannot start a thread.
+			WorkerPool workers = new WorkerPool("membership-consul");
+			return new Connection(
+					new LazyHttpClient(HttpClient.newBuilder().executor(workers).connectTimeout(config.timeout())),
+					workers);
+		}
+
 	}
 
 }

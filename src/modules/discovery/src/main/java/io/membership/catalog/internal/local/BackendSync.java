@@ -78,6 +78,8 @@ public final class BackendSync implements SyncTarget {
 
 	private final Set<String> inFlightServiceIds = new HashSet<>();
 
+	private boolean stopped;
+
 	public BackendSync(CatalogBackend backend, LocalServiceState services, NodeRuntime runtime,
 			CatalogConfig.Sync config, Executor callExecutor, int maxConcurrentCalls, Supplier<String> defaultAddress) {
 		this.maxConcurrentCalls = maxConcurrentCalls;
@@ -141,6 +143,11 @@ public final class BackendSync implements SyncTarget {
 	@Override
 	public long heartbeatIntervalNanos() {
 		return this.heartbeatIntervalNanos;
+	}
+
+	@Override
+	public void onStopped() {
+		this.stopped = true;
 	}
 
 	/**
@@ -248,6 +255,9 @@ public final class BackendSync implements SyncTarget {
 	}
 
 	private void logSyncFailure(String what, Throwable failure) {
+		if (this.stopped) {
+			return;
+		}
 		Throwable reason = Futures.unwrapCompletionException(failure);
 		logger.warn("Could not sync {} to catalog '{}', retrying later: {}", what, this.backendName,
 				SafeText.describe(reason));

@@ -21,4 +21,8 @@ public interface CheckProbe {
 	 */
 	void probe(CheckDefinition check, Consumer<Result> found);
 
+	/** Fails pending and later checks, and releases their sockets. Does not block. */
+	default void close() {
+	}
+
 }

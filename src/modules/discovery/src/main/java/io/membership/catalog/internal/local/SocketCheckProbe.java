@@ -8,7 +8,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
@@ -19,7 +21,6 @@ import io.membership.catalog.HealthStatus;
 import io.membership.internal.spi.Futures;
 import io.membership.internal.spi.LimitedExecutor;
 import io.membership.internal.spi.SafeText;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs HTTP and TCP checks. Redirects are not followed, only a prefix of the body is
@@ -43,7 +44,11 @@ public final class SocketCheckProbe implements CheckProbe {
 
 	private final HostLookup hostLookup;
 
-	private volatile @Nullable HttpClient client;
+	private final LazyHttpClient client;
+
+	private final Set<CompletableFuture<Result>> pendingResults = ConcurrentHashMap.newKeySet();
+
+	private volatile boolean closed;
 
 	public SocketCheckProbe(Executor blocking, BiConsumer<Duration, Runnable> scheduler) {
 		this(blocking, scheduler, InetAddress::getByName);
@@ -51,6 +56,7 @@ public final class SocketCheckProbe implements CheckProbe {
 
 	public SocketCheckProbe(Executor blocking, BiConsumer<Duration, Runnable> scheduler, HostLookup.Resolver resolver) {
 		this.executor = new LimitedExecutor(blocking, MAX_THREADS);
+		this.client = new LazyHttpClient(HttpClient.newBuilder().executor(this.executor));
 		this.scheduler = scheduler;
 		this.hostLookup = new HostLookup(resolver, blocking);
 	}
@@ -78,6 +84,12 @@ public final class SocketCheckProbe implements CheckProbe {
 							failure) -> found.accept((failure == null) ? finding
 									: new Result(HealthStatus.CRITICAL, describeFailure(failure, timeout))),
 					this.executor);
+		this.pendingResults.add(result);
+		result.whenComplete((finding, failure) -> this.pendingResults.remove(result));
+		if (this.closed) {
+			result.cancel(false);
+			return;
+		}
 		this.scheduler.accept(timeout, () -> result.completeExceptionally(new TimeoutException()));
 		this.hostLookup.resolveAsync(host).thenAcceptAsync((address) -> {
 			if (!result.isDone()) {
@@ -95,7 +107,7 @@ public final class SocketCheckProbe implements CheckProbe {
 			.header("User-Agent", "membership-health-check")
 			.GET()
 			.build();
-		CompletableFuture<HttpResponse<String>> sent = getOrCreateClient().sendAsync(request,
+		CompletableFuture<HttpResponse<String>> sent = this.client.sendAsync(request,
 				(info) -> new TruncatingBodySubscriber(MAX_BODY_BYTES));
 		// The request timeout covers only the response headers, so cancel a request whose
 		// body is still arriving when the check times out.
@@ -168,17 +180,11 @@ public final class SocketCheckProbe implements CheckProbe {
 		return SafeText.of(cause.getClass().getSimpleName() + ": " + cause.getMessage());
 	}
 
-	private HttpClient getOrCreateClient() {
-		HttpClient current = this.client;
-		if (current == null) {
-			current = HttpClient.newBuilder()
-				.followRedirects(HttpClient.Redirect.NEVER)
-				.version(HttpClient.Version.HTTP_1_1)
-				.executor(this.executor)
-				.build();
-			this.client = current;
-		}
-		return current;
+	@Override
+	public void close() {
+		this.closed = true;
+		this.pendingResults.forEach((result) -> result.cancel(false));
+		this.client.close();
 	}
 
 }

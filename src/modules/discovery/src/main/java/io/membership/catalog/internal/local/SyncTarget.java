@@ -20,4 +20,8 @@ public interface SyncTarget {
 	/** Returns the time between two heartbeats, or zero if entries do not expire. */
 	long heartbeatIntervalNanos();
 
+	/** Called when no more syncs follow, so that failed calls are not retried. */
+	default void onStopped() {
+	}
+
 }
