@@ -46,7 +46,7 @@ public final class SocketCheckProbe implements CheckProbe {
 
 	private final LazyHttpClient client;
 
-	private final Set<CompletableFuture<Result>> pendingResults = ConcurrentHashMap.newKeySet();
+	private final Set<Runnable> cancellations = ConcurrentHashMap.newKeySet();
 
 	private volatile boolean closed;
 
@@ -84,10 +84,11 @@ public final class SocketCheckProbe implements CheckProbe {
 							failure) -> found.accept((failure == null) ? finding
 									: new Result(HealthStatus.CRITICAL, describeFailure(failure, timeout))),
 					this.executor);
-		this.pendingResults.add(result);
-		result.whenComplete((finding, failure) -> this.pendingResults.remove(result));
+		Runnable cancellation = () -> result.cancel(false);
+		this.cancellations.add(cancellation);
+		result.whenComplete((finding, failure) -> this.cancellations.remove(cancellation));
 		if (this.closed) {
-			result.cancel(false);
+			cancellation.run();
 			return;
 		}
 		this.scheduler.accept(timeout, () -> result.completeExceptionally(new TimeoutException()));
@@ -183,7 +184,7 @@ public final class SocketCheckProbe implements CheckProbe {
 	@Override
 	public void close() {
 		this.closed = true;
-		this.pendingResults.forEach((result) -> result.cancel(false));
+		this.cancellations.forEach(Runnable::run);
 		this.client.close();
 	}
 
