@@ -113,27 +113,26 @@ final class PacketFrames {
 				long tag = readVarint(message);
 				int type = (int) (tag & 7);
 				int field = (int) (tag >>> 3);
-				if (type == VARINT) {
-					long value = readVarint(message);
-					kind = (field == KIND_FIELD) ? value : kind;
-					wantsAck |= field == ACK_FIELD && value == 1;
-				}
-				else if (type == LENGTH_DELIMITED) {
-					ByteBuf value = message.readSlice(Math.toIntExact(readVarint(message)));
-					switch (field) {
-						case VERSION_FIELD -> version = ByteBufUtil.getBytes(value);
-						case FROM_FIELD -> from = ByteBufUtil.getBytes(value);
-						case PACKET_FIELD -> packet = ByteBufUtil.getBytes(value);
-						default -> {
-							// Skip unknown fields, which a later version may add.
+				switch (type) {
+					case VARINT -> {
+						long value = readVarint(message);
+						kind = (field == KIND_FIELD) ? value : kind;
+						wantsAck |= field == ACK_FIELD && value == 1;
+					}
+					case LENGTH_DELIMITED -> {
+						ByteBuf value = message.readSlice(Math.toIntExact(readVarint(message)));
+						switch (field) {
+							case VERSION_FIELD -> version = ByteBufUtil.getBytes(value);
+							case FROM_FIELD -> from = ByteBufUtil.getBytes(value);
+							case PACKET_FIELD -> packet = ByteBufUtil.getBytes(value);
+							default -> {
+								// Skip unknown fields, which a later version may add.
+							}
 						}
 					}
-				}
-				else if (type == FIXED_64 || type == FIXED_32) {
-					message.skipBytes((type == FIXED_64) ? Long.BYTES : Integer.BYTES);
-				}
-				else {
-					throw malformed("unknown wire type " + type);
+					case FIXED_64 -> message.skipBytes(Long.BYTES);
+					case FIXED_32 -> message.skipBytes(Integer.BYTES);
+					default -> throw malformed("unknown wire type " + type);
 				}
 			}
 		}
