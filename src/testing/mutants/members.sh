@@ -77,3 +77,5 @@ mutant 'received responses ignore the budget' LargeAnswerTests#aSenderThatIsOutO
   OutgoingQuery.java 'tryReserve(size)' 'tryReserve(size) && false'
 mutant 'received responses keep their bytes' LargeAnswerTests#consecutiveQueriesReuseTheMemory \
   OutgoingQuery.java 'this.memory.adjustUsed(-this.reservedBytes);' ''
+mutant 'an incarnation that is learned by push/pull is never verified' MergeLawTests#anIncarnationResetThatIsLearnedByPushPullIsVerified \
+  AliveValidator.java '&& !this.verificationPostponed' '&& false'

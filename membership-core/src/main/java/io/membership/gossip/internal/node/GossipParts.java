@@ -363,8 +363,8 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	}
 
 	@Override
-	public void exchangeStateWith(InetSocketAddress address) {
-		this.pushPull.exchangeNowWith(address);
+	public boolean exchangeStateWith(InetSocketAddress address) {
+		return this.pushPull.exchangeNowWith(address);
 	}
 
 	@Override

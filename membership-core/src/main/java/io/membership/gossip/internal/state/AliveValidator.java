@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AliveValidator {
 
+	private static final long VERIFICATION_RETRY_NANOS = 1_000_000_000L;
+
 	private final NodeContext context;
 
 	private final MemberCapacity capacity;
@@ -30,6 +32,8 @@ public final class AliveValidator {
 
 	/** The latest unknown node that reported its own incarnation. */
 	private Message.@Nullable NodeState trustedPeerSelfReport;
+
+	private boolean verificationPostponed;
 
 	public AliveValidator(NodeContext context, MemberTable table, MemberCapacity capacity, PushPullRequests pushPull) {
 		this.context = context;
@@ -62,13 +66,23 @@ public final class AliveValidator {
 	 */
 	void onPingFromUnlistedNode(String name, InetSocketAddress address) {
 		if (!MessageChecks.isNameTooLong(name) && isAddressAllowed(address)) {
-			verifyByPushPull(address);
+			this.pushPull.exchangeStateWith(address);
 		}
 	}
 
-	/** Contacts the node at an address to verify a doubtful third-party report. */
+	/**
+	 * Contacts the node at an address to verify a doubtful third-party report. No
+	 * exchange starts during a merge or right after another, and the report may not be
+	 * repeated, so one verification at a time is postponed.
+	 */
 	void verifyByPushPull(InetSocketAddress address) {
-		this.pushPull.exchangeStateWith(address);
+		if (!this.pushPull.exchangeStateWith(address) && !this.verificationPostponed) {
+			this.verificationPostponed = true;
+			this.context.runtime().schedule(VERIFICATION_RETRY_NANOS, () -> {
+				this.verificationPostponed = false;
+				verifyByPushPull(address);
+			});
+		}
 	}
 
 	/** Returns why an alive message is rejected, or {@code null} if it is accepted. */

@@ -8,7 +8,8 @@ import java.net.InetSocketAddress;
  */
 public interface PushPullRequests {
 
-	void exchangeStateWith(InetSocketAddress address);
+	/** Returns whether the exchange has started. */
+	boolean exchangeStateWith(InetSocketAddress address);
 
 	void exchangeStateWithRandomPeer();
 

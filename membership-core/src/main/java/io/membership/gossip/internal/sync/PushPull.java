@@ -163,11 +163,14 @@ public final class PushPull {
 	/**
 	 * Exchanges the state with the node at an address immediately, unless it has just
 	 * done so with this or another address, or a merge is in progress.
+	 * @return whether the exchange has started
 	 */
-	public void exchangeNowWith(InetSocketAddress address) {
-		if (tryAcquireExchangePermit(this.targetedExchangeLimit)) {
+	public boolean exchangeNowWith(InetSocketAddress address) {
+		boolean permitted = tryAcquireExchangePermit(this.targetedExchangeLimit);
+		if (permitted) {
 			exchangeInBackground(address, PushPull::noRetry);
 		}
+		return permitted;
 	}
 
 	/**

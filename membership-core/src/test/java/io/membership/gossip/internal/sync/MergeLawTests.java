@@ -128,6 +128,22 @@ class MergeLawTests {
 				() -> cluster.agreed() && isKnownToAll(cluster, "m3", new byte[] { 1, 2, 3 }), Duration.ofSeconds(90));
 	}
 
+	/** No exchange starts during a merge, and nothing else would repeat the report. */
+	@Test
+	void anIncarnationResetThatIsLearnedByPushPullIsVerified() {
+		SimulatedCluster cluster = Memberlists.cluster(9, Memberlists::unassisted);
+		SimulatedMember member = cluster.start("member");
+		ScriptedPeer peer = ScriptedPeer.joined(cluster, "peer", member);
+		ScriptedPeer witness = ScriptedPeer.joined(cluster, "witness", member);
+		for (long incarnation : new long[] { Incarnations.MAX, 2 }) {
+			peer.state = List.of(peer.entry(incarnation, MemberStatus.ALIVE));
+			witness.exchange(member, false, peer.entry(incarnation, MemberStatus.ALIVE));
+			cluster.advance(Duration.ofSeconds(10));
+			assertThat(member.memberlist().gossipMember("peer").orElseThrow().incarnation()).isEqualTo(incarnation);
+		}
+		assertThat(peer.heard(Message.PushPull.class)).hasSize(2);
+	}
+
 	private static Message.NodeState lie(Draw draw, String name, InetSocketAddress address) {
 		long incarnation = switch (draw.between(0, 4)) {
 			case 0 -> Incarnations.MAX - draw.between(0, 1);
