@@ -418,32 +418,40 @@ class ProbeTests {
 	void indirectProbesStartImmediatelyWhenAPingCannotBeSent() {
 		helpers(3);
 		this.helpers.forEach((helper) -> helper.reachesOthers = true);
-		targetJoins();
-		this.cluster.simulation()
-			.network()
-			.link(this.a.address(), this.target.address, LinkConditions.GOOD.withoutRoute());
-		Duration start = this.cluster.simulation().now();
-		this.cluster.await("the helpers reach it",
-				() -> InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.INDIRECT) > 0,
-				Duration.ofSeconds(10));
-		assertThat(this.cluster.simulation().now().minus(start)).isLessThan(Duration.ofSeconds(5));
-		ScriptedPeer.Heard asked = this.helpers.stream()
-			.flatMap((helper) -> helper.heard.stream())
-			.filter((heard) -> heard.message() instanceof Message.IndirectPing)
-			.findFirst()
-			.orElseThrow();
-		assertThat(this.cluster.simulation().now().minus(asked.at())).isLessThan(Duration.ofMillis(5));
+		this.cluster.advance(INTERVAL.multipliedBy(2));
+		Duration asked = untilTargetWithoutRouteIsProbed();
+		Duration previousProbe = heardByHelpers(Message.Ping.class).getLast();
+		assertThat(asked.minus(previousProbe)).isCloseTo(INTERVAL, Duration.ofMillis(5));
+		this.cluster.advance(Duration.ofMillis(5));
+		assertThat(InternalMemberlist.of(this.a.memberlist()).metrics().probes(ProbeOutcome.INDIRECT)).isOne();
 		assertThat(this.a.memberEvents("target")).containsExactly(MemberChange.JOINED);
 	}
 
 	@Test
 	void aMemberToWhichNothingCanBeSentIsSuspectedOnTime() {
 		helpers(3);
-		targetJoins();
+		Duration asked = untilTargetWithoutRouteIsProbed();
+		assertThat(untilSuspected().minus(asked)).isLessThanOrEqualTo(INTERVAL);
+	}
+
+	/** Returns when a helper was first asked. The target's turn comes in two rounds. */
+	private Duration untilTargetWithoutRouteIsProbed() {
 		this.cluster.simulation()
 			.network()
 			.link(this.a.address(), this.target.address, LinkConditions.GOOD.withoutRoute());
-		this.cluster.await("it is suspected", () -> targetStatus() == MemberStatus.SUSPECT, Duration.ofSeconds(6));
+		targetJoins();
+		this.cluster.await("a helper is asked", () -> !heardByHelpers(Message.IndirectPing.class).isEmpty(),
+				INTERVAL.multipliedBy(2 * (this.helpers.size() + 1L)));
+		return heardByHelpers(Message.IndirectPing.class).getFirst();
+	}
+
+	private List<Duration> heardByHelpers(Class<? extends Message> type) {
+		return this.helpers.stream()
+			.flatMap((helper) -> helper.heard.stream())
+			.filter((heard) -> type.isInstance(heard.message()))
+			.map(ScriptedPeer.Heard::at)
+			.sorted()
+			.toList();
 	}
 
 	@Test

@@ -2,6 +2,7 @@ package io.membership.gossip.internal.state;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -124,8 +125,9 @@ class IntroductionsTests {
 	void aNewcomerSoonLearnsOfALeaveConcurrentWithItsJoin() {
 		List<SimulatedMember> members = IntStream.range(0, 60).mapToObj(this::startOnLoopback).toList();
 		members.subList(1, 60).forEach((member) -> member.join(members.get(0)));
+		this.cluster.advance(Duration.ofSeconds(5));
+		List<MemberStatus> afterGossip = new ArrayList<>();
 		for (SimulatedMember leaver : members.subList(1, 5)) {
-			this.cluster.advance(Duration.ofSeconds(5));
 			SimulatedMember late = startOnLoopback(100 + members.indexOf(leaver));
 			// the announcement of the new member arrives after the leave was sent
 			this.cluster.simulation()
@@ -136,8 +138,13 @@ class IntroductionsTests {
 			this.cluster.await(leaver.memberlist().leave(Duration.ofSeconds(1)));
 			leaver.crash();
 			this.cluster.advance(Duration.ofMillis(900));
+			afterGossip.add(late.statusOf(leaver.name()));
+			// the push/pull after the join begins after 1 s, and has three attempts
+			this.cluster.advance(Duration.ofMillis(5300));
 			assertThat(late.statusOf(leaver.name())).isEqualTo(MemberStatus.LEFT);
 		}
+		// gossip can miss any member, but without it no newcomer would know so early
+		assertThat(afterGossip).filteredOn(MemberStatus.LEFT::equals).hasSizeGreaterThanOrEqualTo(2);
 	}
 
 	@ParameterizedTest

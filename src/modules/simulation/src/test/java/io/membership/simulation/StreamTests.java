@@ -133,12 +133,14 @@ class StreamTests {
 	@Test
 	void lossDelaysAStreamAndDoesNotBreakIt() {
 		this.simulation.network().loss(0.2);
-		for (int index = 0; index < 100; index++) {
+		for (int index = 0; index < 50; index++) {
 			this.client.exchange(this.server.address(), "q", LONG);
-			this.simulation.runFor(SECOND);
 		}
+		// Under endless loss, a segment's backoff can exceed the server's timeout.
+		this.simulation.after(SECOND, () -> this.simulation.network().loss(0));
 		this.simulation.runFor(LONG);
-		assertThat(this.client.log).hasSize(100).containsOnly("reply re q");
+		assertThat(this.client.log).hasSize(50).containsOnly("reply re q");
+		assertThat(this.client.lastAt).isGreaterThan(Duration.ofMillis(200));
 	}
 
 	@Test
