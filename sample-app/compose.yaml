@@ -36,13 +36,13 @@ services:
     environment: {<<: *environment, MEMBERSHIP_NODE_NAME: node-3}
     ports: ["127.0.0.1:8083:8080"]
   prometheus:
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.17.1
     volumes:
       - ./monitoring/prometheus.yml:/etc/prometheus/prometheus.yml:ro
       - ../src/deploy/grafana/alerts.yml:/etc/prometheus/alerts.yml:ro
     ports: ["127.0.0.1:9090:9090"]
   grafana:
-    image: grafana/grafana:12.1.0
+    image: grafana/grafana:13.2.3
     environment:
       GF_AUTH_ANONYMOUS_ENABLED: "true"
       GF_AUTH_DISABLE_LOGIN_FORM: "true"

@@ -22,8 +22,8 @@ jobs:
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
@@ -37,7 +37,9 @@ jobs:
         if: failure()
         with:
           name: reports-${{ matrix.os }}
-          path: '**/target/surefire-reports/*.txt'
+          path: |
+            **/target/surefire-reports/
+            **/target/**/*.log
 
   interop:
     name: Static analysis and real peers
@@ -49,13 +51,13 @@ jobs:
       options: --privileged --init
     steps:
       - run: apt-get update -qq && apt-get install -qq -y --no-install-recommends bzip2 ca-certificates curl git
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
           cache: maven
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
@@ -65,4 +67,6 @@ jobs:
         if: failure()
         with:
           name: reports-interop
-          path: '**/target/surefire-reports/*.txt'
+          path: |
+            **/target/surefire-reports/
+            **/target/**/*.log

@@ -20,7 +20,7 @@ jobs:
       matrix:
         language: [java-kotlin, javascript-typescript, actions]
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: github/codeql-action/init@v4
         with:
           languages: ${{ matrix.language }}

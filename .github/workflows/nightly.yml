@@ -19,13 +19,13 @@ jobs:
       options: --privileged --init
     steps:
       - run: apt-get update -qq && apt-get install -qq -y --no-install-recommends bzip2 ca-certificates curl git
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
           cache: maven
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
@@ -35,9 +35,24 @@ jobs:
         if: failure()
         with:
           name: reports-full
-          path: '**/target/surefire-reports/*.txt'
+          path: |
+            **/target/surefire-reports/
+            **/target/**/*.log
 
-  # No test may pass only because of its seed. The job above runs the seeds as they are written.
+  # The default tests on the oldest supported Spring Boot, with which releases are built.
+  baseline:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: '25'
+          cache: maven
+      - run: ./mvnw -B verify -Pbaseline
+
+  # No test may pass only because of its seed. The other jobs run the seeds as they are written.
   shifted-seeds:
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -46,8 +61,8 @@ jobs:
       matrix:
         shard: [0, 1, 2]
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
@@ -63,8 +78,8 @@ jobs:
       matrix:
         shard: [0, 1, 2, 3, 4]
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
@@ -87,8 +102,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 330
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
@@ -109,8 +124,8 @@ jobs:
       matrix:
         group: [encryption, endpoints, maps, mdns, members, packets, requests, startup, streams, tls]
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
@@ -123,8 +138,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 330
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'

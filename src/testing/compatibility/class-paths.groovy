@@ -20,7 +20,7 @@ directory.mkdirs()
 
 def writeClassPath = { profile ->
 	def request = new DefaultProjectBuildingRequest(session.projectBuildingRequest)
-	request.activeProfileIds += ['starter', profile]
+	request.activeProfileIds += profile
 	request.processPlugins = false
 	def application = builder.build(project.file, request).project
 	def resolution = new DefaultDependencyResolutionRequest(application, session.repositorySession)
