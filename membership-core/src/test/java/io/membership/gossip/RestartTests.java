@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * Members that restart do not remember what was said of them; members that are gone stay
@@ -91,14 +92,16 @@ class RestartTests {
 		b.tell(a, new Message.Ping(1, "a", b.address.getAddress().getAddress(), b.address.getPort(), "b"));
 		quiet.advance(Duration.ofMillis(5));
 		assertThat(b.heard(Message.Ack.class)).hasSize(1);
-		assertThat(b.heard(Message.Suspect.class)).containsExactly(new Message.Suspect(1, "b", "a"));
+		assertThat(b.heard(Message.Dead.class))
+			.extracting(Message.Dead::incarnation, Message.Dead::node, Message.Dead::from)
+			.containsExactly(tuple(1L, "b", "a"));
 		// a stranger that names itself so is told nothing
 		witness.heard.clear();
 		witness.tell(a,
 				new Message.Ping(2, "a", witness.address.getAddress().getAddress(), witness.address.getPort(), "b"));
 		quiet.advance(Duration.ofMillis(5));
-		assertThat(witness.heard(Message.Suspect.class)).isEmpty();
-		assertThat(b.heard(Message.Suspect.class)).hasSize(1);
+		assertThat(witness.heard(Message.Dead.class)).isEmpty();
+		assertThat(b.heard(Message.Dead.class)).hasSize(1);
 	}
 
 	/** memberlist issue 312. */

@@ -97,6 +97,7 @@ public final class MemberlistFixture {
 		given(memberlist.leave(any())).willReturn(CompletableFuture.completedFuture(null));
 		given(memberlist.shutdown()).willReturn(CompletableFuture.completedFuture(null));
 		given(memberlist.subscribePaused(any(), any())).willReturn(mock(Subscription.class));
+		given(memberlist.subscribeToOutagesPaused(any())).willReturn(mock(Subscription.class));
 		given(memberlist.forget(anyString())).willReturn(CompletableFuture.completedFuture(true));
 		return memberlist;
 	}

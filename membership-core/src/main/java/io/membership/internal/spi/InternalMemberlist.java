@@ -109,6 +109,14 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 	 */
 	Subscription subscribePaused(String name, MemberlistListener listener);
 
+	/**
+	 * Adds a listener for the outages in which other members may have taken this one for
+	 * failed. They are buffered until {@link Subscription#resume()}.
+	 * @param listener is called off the event loop, once for each outage
+	 * @return resumes and ends the subscription
+	 */
+	Subscription subscribeToOutagesPaused(Runnable listener);
+
 	/** Returns all counters and gauges, for the starter. Modules may not use them. */
 	MemberlistMetrics metrics();
 

@@ -2,6 +2,7 @@
  * Application events of the cluster. Applications listen with
  * {@link org.springframework.context.event.EventListener @EventListener} to
  * {@link io.membership.spring.event.MemberEvent} or one of its subclasses, or to
+ * {@link io.membership.spring.event.LocalOutageEvent},
  * {@link io.membership.spring.event.UserEvent},
  * {@link io.membership.spring.event.QueryEvent},
  * {@link io.membership.spring.event.NameConflictEvent} (Serf's protocol) or

@@ -2,6 +2,7 @@ package io.membership.gossip.internal.context;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
 import io.membership.gossip.internal.MemberlistMetrics;
 import io.membership.internal.spi.Cancellable;
@@ -47,6 +48,9 @@ public final class PauseDetector {
 
 	private final RateLimit shortPauseLogLimit = new RateLimit(Duration.ofMinutes(1));
 
+	private LongConsumer pauseListener = (nanos) -> {
+	};
+
 	private long lastCheckNanos;
 
 	private long lastHeartbeatNanos;
@@ -73,6 +77,11 @@ public final class PauseDetector {
 		this.pauseThresholdNanos = Math.max(MIN_THRESHOLD_NANOS, probeTimeoutNanos / 2);
 		this.lastCheckNanos = runtime.nanoTime();
 		this.lastHeartbeatNanos = this.lastCheckNanos;
+	}
+
+	/** Sets the listener for the length of each pause that delays a timer. */
+	public void setPauseListener(LongConsumer listener) {
+		this.pauseListener = listener;
 	}
 
 	/** Starts the heartbeat. */
@@ -162,6 +171,7 @@ public final class PauseDetector {
 		if (now - from > this.pauseThresholdNanos) {
 			this.totalPauseNanos += now - from;
 			recordPause(now - from);
+			this.pauseListener.accept(now - from);
 		}
 		this.lastCheckNanos = now;
 	}

@@ -234,7 +234,7 @@ public final class DelegateDispatcher {
 			case Notice.Change change when delegates.events() != null -> delegates.events().memberEvent(change.event());
 			case Notice.Message message when delegates.user() != null -> delegates.user().message(message.payload());
 			case Notice.Call call -> call.work().run();
-			case Notice.Change _, Notice.Message _ -> {
+			case Notice.Change _, Notice.Message _, Notice.Outage _ -> {
 			}
 		}
 	}

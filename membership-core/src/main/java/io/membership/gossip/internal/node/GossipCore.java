@@ -331,10 +331,15 @@ public final class GossipCore {
 				case Notice.Change change -> listener.memberEvent(change.event());
 				// A listener may modify the array, so each one gets a copy.
 				case Notice.Message message -> listener.message(message.payload().clone());
-				case Notice.Call _ -> {
+				case Notice.Call _, Notice.Outage _ -> {
 				}
 			}
 		}, paused, wanted, true);
+	}
+
+	Subscription subscribeToOutagesPaused(Runnable listener) {
+		return this.subscribers.add("of local outages", (notice) -> listener.run(), true,
+				Notice.Outage.class::isInstance, false);
 	}
 
 	MemberView memberView() {

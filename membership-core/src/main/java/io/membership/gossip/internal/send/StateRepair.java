@@ -62,10 +62,12 @@ public final class StateRepair {
 	/**
 	 * Responds to a ping from a node that is considered gone. The message names this
 	 * member as the accuser, so a node that has already refuted resends its refutation
-	 * here.
+	 * here. A failed node gets the verdict itself, which may be its only evidence that it
+	 * was replaced.
 	 */
 	public void promptReturnedNodeToRefute(NodeRecord node) {
-		sendRateLimited(node, new Message.Suspect(node.incarnation(), node.name, this.context.name()));
+		sendRateLimited(node, (node.status() == MemberStatus.FAILED) ? deadMessageOf(node, this.context.name())
+				: new Message.Suspect(node.incarnation(), node.name, this.context.name()));
 	}
 
 	/**
