@@ -45,12 +45,17 @@ public final class MemberLeave implements AopInfrastructureBean {
 		this.leaveFuture.set(null);
 	}
 
+	/** Returns whether the protocol can announce a leave. Memberlist's cannot. */
+	boolean canAnnounce() {
+		return this.node.cluster().isPresent();
+	}
+
 	/**
-	 * Announces the leave. Memberlist's protocol has no such step, so the member leaves
+	 * Announces the leave. If the protocol has no such step, the member leaves
 	 * immediately, unless a module has postponed that.
 	 */
 	public CompletableFuture<?> announce() {
-		if (this.node.cluster().isPresent()) {
+		if (canAnnounce()) {
 			return runWithTimeoutLoggingFailure(() -> this.node.cluster().orElseThrow().announceLeave());
 		}
 		return this.postponed.getAsBoolean() ? CompletableFuture.completedFuture(null) : complete();

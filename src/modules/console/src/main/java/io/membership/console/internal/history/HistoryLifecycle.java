@@ -13,11 +13,14 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 
 /**
  * Records the history of the cluster until the application context starts to close. A
  * single thread polls for changes and sends keep-alives to all clients.
  */
+@Order(Ordered.HIGHEST_PRECEDENCE) // Before the leave, whose event it might discard.
 public final class HistoryLifecycle
 		implements ApplicationListener<ContextClosedEvent>, DisposableBean, AopInfrastructureBean {
 
