@@ -7,6 +7,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 
 import ch.qos.logback.classic.Level;
@@ -23,6 +24,7 @@ import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -36,6 +38,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The HTTP clients of health checks and of Consul run only while the context does. */
 class HttpClientLifecycleTests {
+
+	private static final int SERVICES = 10;
+
+	private final Set<URI> deregistrations = ConcurrentHashMap.newKeySet();
 
 	private final Set<Thread> earlierThreads = Thread.getAllStackTraces().keySet();
 
@@ -105,6 +111,20 @@ class HttpClientLifecycleTests {
 		eventually(() -> assertThat(clientThreads()).isEmpty());
 	}
 
+	@Test
+	@Tag("ci")
+	void closingTheContextCompletesTheDeregistrationsThatTheApplicationHasRequested() {
+		this.runner.run((context) -> {
+			LocalServices services = context.getBean(LocalServices.class);
+			for (int port = 1; port <= SERVICES; port++) {
+				services.register(ServiceRegistration.of(ServiceDefinition.of("stock-" + port, port)));
+			}
+			result(services.whenInSync(), "the sync to Consul");
+			result(services.deregisterAll(), "the local deregistration");
+		});
+		assertThat(this.deregistrations).hasSize(SERVICES);
+	}
+
 	private void registerCheckedService(ApplicationContext context) {
 		LocalServices services = context.getBean(LocalServices.class);
 		this.retainedBeans.add(services);
@@ -122,6 +142,9 @@ class HttpClientLifecycleTests {
 
 	private void respond(HttpExchange exchange, int status, CountDownLatch received) throws IOException {
 		received.countDown();
+		if (exchange.getRequestURI().getPath().contains("/deregister/")) {
+			this.deregistrations.add(exchange.getRequestURI());
+		}
 		if (this.responding) {
 			try (exchange) {
 				exchange.sendResponseHeaders(status, 2);

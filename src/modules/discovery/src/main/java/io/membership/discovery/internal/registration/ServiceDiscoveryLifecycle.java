@@ -1,11 +1,16 @@
 package io.membership.discovery.internal.registration;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.discovery.internal.event.ServiceEventPublisher;
+import io.membership.internal.spi.Futures;
 import io.membership.spring.internal.spi.LifecyclePhases;
 import io.membership.spring.internal.spi.MembershipLifecycle;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts service discovery right after the member. That opens the catalog's channel,
@@ -13,6 +18,10 @@ import io.membership.spring.internal.spi.MembershipLifecycle;
  * web server has stopped.
  */
 public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
+
+	private static final Duration LAST_SYNC_TIMEOUT = Duration.ofSeconds(2);
+
+	private static final Logger logger = LoggerFactory.getLogger(ServiceDiscoveryLifecycle.class);
 
 	private final ServiceDiscovery discovery;
 
@@ -42,9 +51,24 @@ public final class ServiceDiscoveryLifecycle extends MembershipLifecycle {
 
 	@Override
 	protected CompletableFuture<?> stopAsync() {
-		this.discovery.close();
-		this.eventPublisher.onDiscoveryStopped();
-		return CompletableFuture.completedFuture(null);
+		return whenBackendsAreInSync().whenComplete((nothing, failure) -> {
+			this.discovery.close();
+			this.eventPublisher.onDiscoveryStopped();
+		});
+	}
+
+	/** Closing aborts the calls in flight, which may deregister services. */
+	private CompletableFuture<?> whenBackendsAreInSync() {
+		if (this.discovery.config().backends().isEmpty()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return Futures.withTimeout(this.discovery.local().whenInSync(), LAST_SYNC_TIMEOUT).exceptionally((failure) -> {
+			if (Futures.unwrapCompletionException(failure) instanceof TimeoutException) {
+				logger.warn("Could not send the last changes of this member's services to all catalogs. limit={}",
+						LAST_SYNC_TIMEOUT);
+			}
+			return null;
+		});
 	}
 
 }
