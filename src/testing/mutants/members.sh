@@ -79,3 +79,9 @@ mutant 'received responses keep their bytes' LargeAnswerTests#consecutiveQueries
   OutgoingQuery.java 'this.memory.adjustUsed(-this.reservedBytes);' ''
 mutant 'an incarnation that is learned by push/pull is never verified' MergeLawTests#anIncarnationResetThatIsLearnedByPushPullIsVerified \
   AliveValidator.java '&& !this.verificationPostponed' '&& false'
+mutant 'a sole accuser starts no push/pull' MissedLeaveTests#aMemberWithoutUdpReportsALeave \
+  Suspicions.java 'this.pushPull.consultPeers();' ''
+mutant 'an accusation is not repeated before the verdict' MissedLeaveTests#twoMembersThatConfirmEachOtherReportALeave \
+  Suspicions.java 'this.stateRepair.repeatAccusation(node);' ''
+mutant 'every accuser starts a push/pull' OutageTests#aLostZoneCausesNoBurstOfPushPulls \
+  Suspicions.java '!suspicion.isShared()' 'true'

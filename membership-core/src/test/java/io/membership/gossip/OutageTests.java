@@ -99,6 +99,21 @@ class OutageTests {
 		assertThat(median(size, (outages) -> outages.vanish(size / 2))).isLessThanOrEqualTo(host + seconds);
 	}
 
+	/** Without the exit watch, crashed processes look like a firewall that rejects. */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aLostZoneCausesNoBurstOfPushPulls(boolean refusesConnections) {
+		Outages outages = new Outages(100, 1,
+				(config) -> Memberlists.unassisted(config).withProbe((probe) -> probe.withExitWatch(false)));
+		for (SimulatedMember member : outages.pick(33)) {
+			outages.world.simulation().network().silent(member.address(), !refusesConnections);
+			member.crash();
+		}
+		long before = outages.pushPulls();
+		outages.secondsUntilAgreement();
+		assertThat(outages.pushPulls() - before).isLessThan(outages.world.running().size() / 2);
+	}
+
 	@ParameterizedTest
 	@ValueSource(ints = 40)
 	void earlierCrashesDoNotDelayAHeal(int size) {

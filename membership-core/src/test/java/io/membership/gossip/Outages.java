@@ -10,6 +10,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import io.membership.MemberChange;
+import io.membership.gossip.internal.MemberlistMetrics.Counter;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 
@@ -73,6 +75,15 @@ final class Outages {
 						.filter((event) -> event.type() == MemberChange.FAILED
 								&& names.contains(event.member().name()) == names.contains(observer.name())))
 					.count());
+	}
+
+	/** Returns how many push/pulls the running members have initiated and finished. */
+	long pushPulls() {
+		return this.world.running()
+			.stream()
+			.map((member) -> InternalMemberlist.of(member.memberlist()).metrics())
+			.mapToLong((metrics) -> metrics.count(Counter.PUSH_PULLS) + metrics.count(Counter.PUSH_PULLS_FAILED))
+			.sum();
 	}
 
 	double secondsUntilAgreement() {

@@ -234,8 +234,9 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				new Streams(transport.attachedView(), frames, metrics));
 		Awareness awareness = new Awareness(config.probe().awarenessMaxMultiplier(), metrics);
 		SuspicionLimiter limiter = new SuspicionLimiter(config.suspicion().accusationShare());
-		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, awareness, this.pinger, this, this);
 		this.stateRepair = new StateRepair(this.context, this.table, this.sender);
+		Suspicions suspicions = new Suspicions(this.context, this.table, limiter, awareness, this.pinger,
+				this.stateRepair, this, this);
 		this.nameClaims = new NameClaims(this.context, this.table, this.pinger, this.stateRepair,
 				this.delegateDispatcher, this.nameHolderCheck, this, this);
 		this.lostMembers = new LostMembers(this.context, this.table);
@@ -362,6 +363,11 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	@Override
 	public void exchangeStateWithRandomPeer() {
 		this.pushPull.exchangeNowWithRandomMembers(1);
+	}
+
+	@Override
+	public void consultPeers() {
+		this.pushPull.consultPeers();
 	}
 
 	@Override

@@ -15,8 +15,8 @@ import io.membership.internal.wire.MessageCodec;
  * Sends individual nodes an update that they evidently missed. Gossip reaches all members
  * only with high probability; in a cluster of eight, about one refutation in a hundred
  * misses a member. Corrections are limited to one per node and probe interval, except for
- * {@link #forceIncarnationAboveFormerHolder}, {@link #tryRequestAlive} and
- * {@link #sendLocalAliveTo}. Confined to the event loop.
+ * {@link #forceIncarnationAboveFormerHolder}, {@link #tryRequestAlive},
+ * {@link #repeatAccusation} and {@link #sendLocalAliveTo}. Confined to the event loop.
  */
 public final class StateRepair {
 
@@ -90,6 +90,18 @@ public final class StateRepair {
 		if (accuser != null && accuser.status().isPresent() && !this.context.isSelf(from)) {
 			sendRateLimited(accuser, deadMessageOf(left, left.name));
 		}
+	}
+
+	/**
+	 * Repeats this member's suspicion to a few peers. Those that know of a leave answer
+	 * with {@link #resendLeave}.
+	 */
+	public void repeatAccusation(NodeRecord suspect) {
+		this.table
+			.pickRandom(this.context.config().gossip().nodes(),
+					(node) -> node.status() == MemberStatus.ALIVE && !this.context.isSelf(node.name))
+			.forEach((peer) -> sendToNode(peer,
+					new Message.Suspect(suspect.incarnation(), suspect.name, this.context.name())));
 	}
 
 	/**

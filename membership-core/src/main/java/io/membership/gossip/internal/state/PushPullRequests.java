@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 
 /**
  * Lets the rules of this package start a push/pull, which is built on top of them. Each
- * method starts at most one per second.
+ * method acts at most once per second.
  */
 public interface PushPullRequests {
 
@@ -12,5 +12,8 @@ public interface PushPullRequests {
 	boolean exchangeStateWith(InetSocketAddress address);
 
 	void exchangeStateWithRandomPeer();
+
+	/** Exchanges state with two random peers, and replaces those that fail. */
+	void consultPeers();
 
 }

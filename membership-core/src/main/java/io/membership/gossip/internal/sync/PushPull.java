@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -113,6 +114,8 @@ public final class PushPull {
 
 	private static final int REQUESTED_NODES_PER_SECOND = 500;
 
+	private static final int MAX_CONSULTED_PEERS = 8;
+
 	private final NodeContext context;
 
 	private final MemberTable table;
@@ -130,6 +133,8 @@ public final class PushPull {
 	private @Nullable Cancellable followUpTimer;
 
 	private final RateLimit targetedExchangeLimit = new RateLimit(Duration.ofSeconds(1));
+
+	private final RateLimit consultationLimit = new RateLimit(Duration.ofSeconds(1));
 
 	public PushPull(NodeContext context, MemberTable table, Streams streams, LocalState localState,
 			StateMerger merger) {
@@ -171,6 +176,26 @@ public final class PushPull {
 			exchangeInBackground(address, PushPull::noRetry);
 		}
 		return permitted;
+	}
+
+	/**
+	 * Exchanges the state with two random members, because one may have missed the same
+	 * update, unless it has just done so or a merge is in progress. If an exchange fails,
+	 * its member may have left too, so another one is asked.
+	 */
+	public void consultPeers() {
+		if (tryAcquireExchangePermit(this.consultationLimit)) {
+			Iterator<NodeRecord> peers = pickAlivePeers(MAX_CONSULTED_PEERS).iterator();
+			exchangeUntilSuccess(peers);
+			exchangeUntilSuccess(peers);
+		}
+	}
+
+	private void exchangeUntilSuccess(Iterator<NodeRecord> peers) {
+		if (peers.hasNext()) {
+			exchange(peers.next().address(), false,
+					ExchangeListener.of((merged) -> noRetry(), (cause) -> exchangeUntilSuccess(peers)));
+		}
 	}
 
 	/**
@@ -373,8 +398,12 @@ public final class PushPull {
 	}
 
 	private void exchangeWithRandomMembers(int members, Runnable retry) {
-		this.table.pickRandom(members, (node) -> node.status() == MemberStatus.ALIVE && !this.context.isSelf(node.name))
-			.forEach((node) -> exchangeInBackground(node.address(), retry));
+		pickAlivePeers(members).forEach((node) -> exchangeInBackground(node.address(), retry));
+	}
+
+	private List<NodeRecord> pickAlivePeers(int count) {
+		return this.table.pickRandom(count,
+				(node) -> node.status() == MemberStatus.ALIVE && !this.context.isSelf(node.name));
 	}
 
 	private void exchangeInBackground(InetSocketAddress address, Runnable retry) {
