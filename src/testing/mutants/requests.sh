@@ -78,3 +78,5 @@ mutant 'channel responses stay in the total' ExtensionHostTests#unsentMessagesSh
   DefaultExtensionHost.java 'this.unsentBytes -= size;' ''
 mutant 'channel responses stay counted for their member' ExtensionHostTests#unsentMessagesShareOneBudgetUntilTheyAreSentOrFailButLeaveRoomForOneToEachMember \
   DefaultExtensionHost.java '(count == 1) ? null : count - 1' 'count'
+mutant 'the class name in a refusal is unbounded' DirectQueryTests#theClassNameInARefusalIsBoundedAndSafeToDisplay \
+  OutgoingQuery.java 'SafeText.of(thrown)' 'thrown'

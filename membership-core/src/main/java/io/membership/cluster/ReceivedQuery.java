@@ -89,7 +89,10 @@ public interface ReceivedQuery {
 
 	/**
 	 * Declares that this listener will not answer. When all listeners have done so, the
-	 * sender is notified and need not wait for this member. Call it at most once.
+	 * sender is notified and need not wait for this member. A direct query then counts as
+	 * not handled and safe to retry, so a listener that has acted on it must
+	 * {@linkplain #respond respond} or {@linkplain #refuse refuse} instead. Call it at
+	 * most once.
 	 */
 	default void ignore() {
 	}

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import io.membership.MemberStatus;
 import io.membership.PacketProtocol;
 import io.membership.cluster.internal.ClusterMetrics;
+import io.membership.cluster.internal.DispatchedQuery;
+import io.membership.cluster.internal.Refusal;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.wire.SerfCodec;
 import io.membership.internal.wire.SerfMessage;
@@ -227,6 +229,61 @@ class DirectQueryTests extends ClusterScenario {
 	}
 
 	@Test
+	@Verifies("ask-outcome")
+	void aCallThatHasRunIsNeverReportedAsNotRun() {
+		form(2);
+		List<ReceivedQuery> runs = new ArrayList<>();
+		node(1).onQuery((query) -> {
+			runs.add(query);
+			if (runs.size() > 1) {
+				query.ignore();
+			}
+		});
+		List<Refusal> refusals = new ArrayList<>();
+		PendingQuery call = ask("n1", refusals::add);
+		run(2);
+		assertThat(refusals).as("replies to the retransmissions").isEmpty();
+		restartUnnoticed(node(1), node(0));
+		finish(call.result());
+		assertThat(runs).hasSize(1);
+		assertThat(refusals).extracting(Refusal::notRun).containsExactly(false);
+	}
+
+	@Test
+	void aRetransmissionGetsTheDetailsOfALostRefusal() {
+		form(2);
+		List<ReceivedQuery> runs = new ArrayList<>();
+		node(1).onQuery(runs::add);
+		List<Refusal> refusals = new ArrayList<>();
+		PendingQuery call = ask("n1", refusals::add);
+		run(1);
+		Refusal refusal = new Refusal("failed", false, "com.example.Conflict");
+		this.simulation.network().silent(node(0).address(), true);
+		((DispatchedQuery) runs.getFirst()).refuse(refusal);
+		run(1);
+		assertThat(refusals).isEmpty();
+		this.simulation.network().silent(node(0).address(), false);
+		finish(call.result());
+		assertThat(refusals).containsExactly(refusal);
+	}
+
+	@Test
+	void theClassNameInARefusalIsBoundedAndSafeToDisplay() {
+		form(2);
+		List<ReceivedQuery> runs = new ArrayList<>();
+		node(1).onQuery(runs::add);
+		List<Refusal> refusals = new ArrayList<>();
+		PendingQuery call = ask("n1", refusals::add);
+		run(1);
+		inject(node(0), new SerfMessage.QueryResponse(runs.getFirst().time(), runs.getFirst().id(), "n1",
+				SerfMessage.QueryResponse.FLAG_REFUSED, bytes("failed"), 0, "line\n".repeat(100)));
+		finish(call.result());
+		assertThat(refusals.getFirst().exceptionClassName()).startsWith("line")
+			.hasSizeLessThanOrEqualTo(128)
+			.doesNotContain("\n");
+	}
+
+	@Test
 	void slowLargeCallsDoNotDelayOtherLargeCalls() {
 		form(2);
 		node(1).onQuery((query) -> {
@@ -354,6 +411,11 @@ class DirectQueryTests extends ClusterScenario {
 		return node(0).cluster()
 			.query(QueryRequest.of("echo", payload).toNodes(List.of(member)).withTimeout(timeout), new QueryListener() {
 			});
+	}
+
+	private PendingQuery ask(String member, Refusal.Listener listener) {
+		return node(0).cluster()
+			.query(QueryRequest.of("echo", new byte[0]).toNodes(List.of(member)).withTimeout(TIMEOUT), listener);
 	}
 
 	private byte[] answer(PendingQuery query) {

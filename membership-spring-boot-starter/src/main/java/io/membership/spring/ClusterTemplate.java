@@ -204,7 +204,8 @@ public interface ClusterTemplate {
 	 * <p>
 	 * The caller gets the answer to its own request, or a {@link QueryException}: usually
 	 * an {@link UnknownMemberException}, a {@link QueryHandlerException} or a
-	 * {@link QueryTimeoutException}. If the handler returns nothing, the answer is an
+	 * {@link QueryTimeoutException}. Only a {@link QueryRejectedException} means that the
+	 * handler certainly did not run. If the handler returns nothing, the answer is an
 	 * empty string, byte array or {@link Optional}, and {@code null} for any other type.
 	 */
 	interface AskSpec {

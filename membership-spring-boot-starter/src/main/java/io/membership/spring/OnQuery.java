@@ -28,7 +28,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * for each method, so methods must be thread-safe; they may send queries themselves.
  * Methods are called from the refresh of the application context until a graceful
  * shutdown has drained the calls in progress, before the member leaves. Exceptions are
- * logged. Each query name can have only one handler.
+ * logged, and the caller of {@code ask} learns only their
+ * {@linkplain QueryHandlerException#getExceptionClassName() class name}. Each query name
+ * can have only one handler.
  * <p>
  * Can also be used as a meta-annotation.
  *

@@ -21,6 +21,9 @@ public interface DispatchedQuery extends ReceivedQuery {
 		refuse(reason);
 	}
 
+	/** Declines the query, as {@link #refuse(String)} does. */
+	void refuse(Refusal refusal);
+
 	boolean isAnswered();
 
 	/** Returns the size of the member's memory budget in bytes. */

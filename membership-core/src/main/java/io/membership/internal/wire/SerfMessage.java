@@ -321,12 +321,15 @@ public sealed interface SerfMessage {
 	 * @param ltime Lamport time of the query
 	 * @param id number of the query
 	 * @param from name of the node that answers
-	 * @param flags {@link #FLAG_ACK} or {@link #FLAG_REFUSED}, unsigned 32 bits
+	 * @param flags {@link #FLAG_ACK}, or {@link #FLAG_REFUSED} and possibly
+	 * {@link #FLAG_NOT_RUN}; unsigned 32 bits
 	 * @param payload the answer
 	 * @param toRun the {@link Query#run()} of the query; 0 from a Serf agent
+	 * @param thrown in a refusal, the class name of what the handler threw; otherwise
+	 * empty
 	 */
-	record QueryResponse(long ltime, long id, String from, long flags, byte @Nullable [] payload,
-			long toRun) implements SerfMessage {
+	record QueryResponse(long ltime, long id, String from, long flags, byte @Nullable [] payload, long toRun,
+			String thrown) implements SerfMessage {
 
 		/** Flag: this is an acknowledgement, not an answer. */
 		public static final long FLAG_ACK = 1;
@@ -337,6 +340,13 @@ public sealed interface SerfMessage {
 		 * {@link Query#FLAG_REFUSALS}, as a Serf agent would take it for an answer.
 		 */
 		public static final long FLAG_REFUSED = 1 << 16;
+
+		/** Flag of this library, on a refusal: the handler certainly did not run. */
+		public static final long FLAG_NOT_RUN = 1 << 17;
+
+		public QueryResponse(long ltime, long id, String from, long flags, byte @Nullable [] payload, long toRun) {
+			this(ltime, id, from, flags, payload, toRun, "");
+		}
 
 		/** Creates a reply as Serf sends it. */
 		public QueryResponse(long ltime, long id, String from, long flags, byte @Nullable [] payload) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lists the fields of Serf's messages. Fields are read in the order in which Serf
- * declares them, and written in ASCII order. "Age", "EID", "Run", "ToRun" and
+ * declares them, and written in ASCII order. "Age", "EID", "Run", "Thrown", "ToRun" and
  * "TraceParent" are extensions of this library, which Serf agents ignore.
  */
 final class SerfSchemas {
@@ -158,7 +158,7 @@ final class SerfSchemas {
 	static QueryResponse readQueryResponse(MsgpackReader in) throws WireException {
 		StructReader fields = in.struct();
 		return new QueryResponse(fields.u64("LTime"), fields.u32("ID"), fields.text("From"), fields.u32("Flags"),
-				fields.bytes("Payload"), fields.u64("ToRun"));
+				fields.bytes("Payload"), fields.u64("ToRun"), fields.text("Thrown"));
 	}
 
 	static void writeQueryResponse(MsgpackWriter out, QueryResponse response) {
@@ -168,6 +168,7 @@ final class SerfSchemas {
 			.u32("ID", response.id())
 			.u64("LTime", response.ltime())
 			.bytes("Payload", response.payload())
+			.optionalText("Thrown", response.thrown())
 			.optionalU64("ToRun", response.toRun());
 	}
 

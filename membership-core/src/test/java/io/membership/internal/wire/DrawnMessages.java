@@ -91,7 +91,7 @@ final class DrawnMessages {
 			case 4 -> new SerfMessage.Query(u64(), u32(), bytes(), port(), text(),
 					this.draw.list(20, () -> SerfCodec.encodeFilter(filter())), u32(), u8(), u64(), text(), bytes(),
 					text(), u64(), u64());
-			case 5 -> new SerfMessage.QueryResponse(u64(), u32(), text(), u32(), bytes(), u64());
+			case 5 -> new SerfMessage.QueryResponse(u64(), u32(), text(), u32(), bytes(), u64(), text());
 			case 6 -> new SerfMessage.ConflictResponse(this.draw.orNull(this::memberRecord));
 			case 7 -> new SerfMessage.KeyRequest(bytes());
 			case 8 -> new SerfMessage.KeyResponse(this.draw.bool(), text(), this.draw.list(20, this::text), text());

@@ -55,8 +55,12 @@ class ExtensionVectorTests {
 						new SerfMessage.Query(7, 9, IP, 7946, "a", List.of(), SerfMessage.Query.FLAG_NO_BROADCAST, 0,
 								1_000_000_000, "load", text("v2"), "", RUN, RUN + 1)),
 				arguments("direct-response", new SerfMessage.QueryResponse(7, 9, "b", 0, text("ok"), RUN)),
-				arguments("query-refusal", new SerfMessage.QueryResponse(7, 9, "b",
-						SerfMessage.QueryResponse.FLAG_REFUSED, text("busy"))));
+				arguments("query-refusal",
+						new SerfMessage.QueryResponse(7, 9, "b", SerfMessage.QueryResponse.FLAG_REFUSED, text("busy"))),
+				arguments("query-rejection", new SerfMessage.QueryResponse(7, 9, "b",
+						SerfMessage.QueryResponse.FLAG_REFUSED | SerfMessage.QueryResponse.FLAG_NOT_RUN, text("busy"))),
+				arguments("query-failure", new SerfMessage.QueryResponse(7, 9, "b",
+						SerfMessage.QueryResponse.FLAG_REFUSED, text("failed"), 0, "a.B")));
 	}
 
 	@ParameterizedTest

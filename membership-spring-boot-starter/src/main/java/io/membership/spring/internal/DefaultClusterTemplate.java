@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -24,9 +25,9 @@ import java.util.stream.Stream;
 import io.membership.ClusterMember;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.PendingQuery;
-import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
+import io.membership.cluster.internal.Refusal;
 import io.membership.gossip.Membership;
 import io.membership.internal.spi.Futures;
 import io.membership.internal.spi.InternalCluster;
@@ -35,6 +36,7 @@ import io.membership.internal.spi.SafeText;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.QueryException;
 import io.membership.spring.QueryHandlerException;
+import io.membership.spring.QueryRejectedException;
 import io.membership.spring.QueryTimeoutException;
 import io.membership.spring.UnknownMemberException;
 import io.membership.spring.internal.spi.LocalNode;
@@ -162,11 +164,11 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 
 	private <T> CompletableFuture<@Nullable T> askMember(QueryRequest request, Type type) {
 		return sendObservedQuery(request, (traced) -> {
-			PendingQuery call = requireRunningCluster().query(traced, new QueryListener() {
-			});
+			AtomicReference<@Nullable Refusal> refusal = new AtomicReference<>();
+			PendingQuery call = requireRunningCluster().query(traced, (Refusal.Listener) refusal::set);
 			return new PendingAsk(call, call.result().handle((result, failure) -> {
 				if (result == null || result.answers().isEmpty()) {
-					throw noAnswerException(request.nodes().get(0), request, result, failure);
+					throw noAnswerException(request.nodes().get(0), request, refusal.get(), failure);
 				}
 				return result;
 			}));
@@ -183,11 +185,14 @@ public final class DefaultClusterTemplate implements ClusterTemplate, AopInfrast
 		});
 	}
 
-	private QueryException noAnswerException(String member, QueryRequest request, @Nullable QueryResult result,
+	private QueryException noAnswerException(String member, QueryRequest request, @Nullable Refusal refusal,
 			@Nullable Throwable failure) {
 		String subject = "Member '" + SafeText.of(member) + "' did not answer '" + request.name() + "'";
-		if (result != null && !result.refusals().isEmpty()) {
-			return new QueryHandlerException(subject + ": " + String.join(", ", result.refusals().values()));
+		if (refusal != null && !refusal.reason().isEmpty()) {
+			String message = subject + ": " + refusal.reason();
+			String thrown = refusal.exceptionClassName();
+			return refusal.notRun() ? new QueryRejectedException(message)
+					: new QueryHandlerException(message, thrown.isEmpty() ? null : thrown);
 		}
 		if (!this.node.memberlist().isRunning()) {
 			return new QueryException(subject + " before this member stopped", failure);

@@ -27,6 +27,7 @@ import io.membership.spring.JacksonPayloadCodec;
 import io.membership.spring.OnQuery;
 import io.membership.spring.QueryException;
 import io.membership.spring.QueryHandlerException;
+import io.membership.spring.QueryRejectedException;
 import io.membership.spring.QueryTimeoutException;
 import io.membership.spring.UnknownMemberException;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
@@ -334,7 +335,7 @@ class ClusterTemplateTests {
 		List<CompletableFuture<String>> calls = askMany(a, "b", "blocking", 20);
 		eventually(() -> assertThat(handlers.blocked).hasValue(20));
 		assertThat(a.ask("b", "name").timeout(LIMIT).answer(String.class)).isEqualTo("b");
-		assertThatExceptionOfType(QueryHandlerException.class)
+		assertThatExceptionOfType(QueryRejectedException.class)
 			.isThrownBy(() -> a.ask("b", "blocking").timeout(LIMIT).answer(String.class))
 			.withMessageContaining("membership.queries.max-concurrent-calls");
 		handlers.answer.complete("done");
@@ -369,7 +370,7 @@ class ClusterTemplateTests {
 			a.ask("a", "blocking").payload(new byte[1 << 20]).timeout(LIMIT).answerAsync(String.class);
 			eventually(() -> assertThat(handlers.blocked).hasValue(expected));
 		}
-		assertThatExceptionOfType(QueryHandlerException.class)
+		assertThatExceptionOfType(QueryRejectedException.class)
 			.isThrownBy(() -> a.ask("a", "blocking").payload(new byte[1 << 20]).timeout(LIMIT).answer(String.class))
 			.withMessageContaining("membership.limits.memory");
 	}
@@ -391,7 +392,7 @@ class ClusterTemplateTests {
 		assertThat(closed).succeedsWithin(LIMIT);
 		assertThat(calls.stream()
 			.map((call) -> call.exceptionally((ex) -> ex.getCause().getClass().getSimpleName()).join()))
-			.isSubsetOf("done", "QueryHandlerException")
+			.isSubsetOf("done", "QueryRejectedException")
 			.filteredOn("done"::equals)
 			.hasSize(handlers.blocked.get());
 	}

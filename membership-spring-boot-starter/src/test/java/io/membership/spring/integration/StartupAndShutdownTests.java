@@ -13,6 +13,7 @@ import io.membership.cluster.Cluster;
 import io.membership.gossip.SeedProvider;
 import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
+import io.membership.spring.QueryRejectedException;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.lifecycle.PendingWorkLifecycle;
 import io.membership.testing.TestApplications;
@@ -166,7 +167,8 @@ class StartupAndShutdownTests {
 					() -> this.peer.ask("self", "name").timeout(Duration.ofMinutes(1)).answer(String.class)));
 		});
 		self.close();
-		assertThat(failure.getNow(null)).hasMessageContaining("shutting down");
+		assertThat(failure.getNow(null)).isInstanceOf(QueryRejectedException.class)
+			.hasMessageContaining("shutting down");
 	}
 
 	@Test

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.membership.cluster.QueryLimits;
 import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.DispatchedQuery;
+import io.membership.cluster.internal.Refusal;
 import io.membership.cluster.internal.TraceParent;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.keys.KeyQuery;
@@ -50,14 +51,15 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	 */
 	private final AtomicInteger pendingListenerCount = new AtomicInteger();
 
-	/** The reason that the sender gets if no listener is left that may answer. */
-	private volatile String refusalReason;
+	/** What the sender gets if no listener is left that may answer. */
+	private volatile Refusal unhandledRefusal;
 
 	IncomingQuery(ClusterContext context, Replies replies, SerfMessage.Query message, long ageNanos) {
 		this.context = context;
 		this.replies = replies;
 		this.message = message;
-		this.refusalReason = message.noBroadcast() ? "it has no handler for this query" : "";
+		this.unhandledRefusal = message.noBroadcast() ? new Refusal("it has no handler for this query", true, "")
+				: new Refusal("");
 		this.receivedAtNanos = context.now() - ageNanos;
 		this.timeoutNanos = Math.max(0, Math.min(message.timeoutNanos(), MAX_TIMEOUT.toNanos()));
 	}
@@ -117,7 +119,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	/** Adds to the listeners that may answer, and notifies the sender if none is left. */
 	public void adjustPendingListeners(int count) {
 		if (this.pendingListenerCount.addAndGet(count) == 0) {
-			refuse(this.refusalReason);
+			refuse(this.unhandledRefusal);
 		}
 	}
 
@@ -125,7 +127,7 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	 * Records that a listener will not answer, because its queue has dropped this query.
 	 */
 	public void onDropped() {
-		this.refusalReason = "the queue of its listener is full";
+		this.unhandledRefusal = new Refusal("the queue of its listener is full");
 		ignore();
 	}
 
@@ -214,8 +216,14 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 
 	@Override
 	public void refuse(String reason) {
+		refuse(new Refusal(reason));
+	}
+
+	@Override
+	public void refuse(Refusal refusal) {
 		if (!this.answered.get()) {
-			this.replies.sendRefusal(this.message.withTimeout(remaining().toNanos()), SafeText.of(reason));
+			this.replies.sendRefusal(this.message.withTimeout(remaining().toNanos()), new Refusal(
+					SafeText.of(refusal.reason()), refusal.notRun(), SafeText.of(refusal.exceptionClassName())));
 		}
 	}
 

@@ -20,6 +20,7 @@ import io.membership.cluster.QueryLimits;
 import io.membership.cluster.QueryListener;
 import io.membership.cluster.QueryRequest;
 import io.membership.cluster.QueryResult;
+import io.membership.cluster.internal.Refusal;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.internal.spi.Futures;
 import io.membership.internal.spi.LoopCalls;
@@ -186,7 +187,8 @@ final class OutgoingQuery implements PendingQuery {
 		}
 		stopWaitingFor(from);
 		if (response.isRefusal()) {
-			recordRefusal(from, new String(WireBytes.orEmpty(response.payload()), StandardCharsets.UTF_8));
+			recordRefusal(from, new String(WireBytes.orEmpty(response.payload()), StandardCharsets.UTF_8),
+					(response.flags() & SerfMessage.QueryResponse.FLAG_NOT_RUN) != 0, response.thrown());
 		}
 		else {
 			onAnswer(from, WireBytes.orEmpty(response.payload()));
@@ -254,7 +256,7 @@ final class OutgoingQuery implements PendingQuery {
 					"The answer of '{}' to the query '{}' is rejected: {}. Ask for less, or raise {} on this member",
 					SafeText.of(from), SafeText.of(this.request.name()), reason, property);
 		}
-		recordRefusal(from, reason);
+		recordRefusal(from, reason, false, "");
 	}
 
 	/** Describes an oversized answer in Serf's words. */
@@ -263,10 +265,14 @@ final class OutgoingQuery implements PendingQuery {
 	}
 
 	/** Records why the answer of a member is missing. */
-	private void recordRefusal(String from, String reason) {
+	private void recordRefusal(String from, String reason, boolean notRun, String thrown) {
 		String safe = SafeText.of(reason);
 		if (this.refusals.size() < this.maxReplies && this.refusals.putIfAbsent(from, safe) == null) {
 			this.mailbox.put(() -> this.listener.refused(from, safe));
+			if (this.listener instanceof Refusal.Listener detailed) {
+				Refusal refusal = new Refusal(safe, notRun, SafeText.of(thrown));
+				this.mailbox.put(() -> detailed.onRefusal(refusal));
+			}
 		}
 	}
 

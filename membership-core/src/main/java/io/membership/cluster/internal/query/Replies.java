@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 import io.membership.MemberStatus;
+import io.membership.cluster.internal.Refusal;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.members.MemberEntry;
 import io.membership.cluster.internal.members.Members;
@@ -184,16 +185,16 @@ public final class Replies {
 							+ "membership.queries.{} on both this member and the caller",
 					SafeText.of(query.name()), reason, property);
 		}
-		sendRefusal(query, reason);
+		sendRefusal(query, new Refusal(reason));
 	}
 
 	/**
 	 * Sends the query's sender the reason for declining, if it supports that.
 	 * Thread-safe.
 	 */
-	void sendRefusal(SerfMessage.Query query, String reason) {
+	void sendRefusal(SerfMessage.Query query, Refusal refusal) {
 		if (query.acceptsRefusals()) {
-			send(query, encodeRefusal(query, reason));
+			send(query, encodeRefusal(query, refusal));
 		}
 	}
 
@@ -207,8 +208,14 @@ public final class Replies {
 	}
 
 	private byte[] encodeRefusal(SerfMessage.Query query, String reason) {
-		return SerfCodec.encode(query.reply(this.context.name(), SerfMessage.QueryResponse.FLAG_REFUSED,
-				reason.getBytes(StandardCharsets.UTF_8)));
+		return encodeRefusal(query, new Refusal(reason));
+	}
+
+	private byte[] encodeRefusal(SerfMessage.Query query, Refusal refusal) {
+		long flags = SerfMessage.QueryResponse.FLAG_REFUSED
+				| (refusal.notRun() ? SerfMessage.QueryResponse.FLAG_NOT_RUN : 0);
+		return SerfCodec.encode(new SerfMessage.QueryResponse(query.ltime(), query.id(), this.context.name(), flags,
+				refusal.reason().getBytes(StandardCharsets.UTF_8), query.run(), refusal.exceptionClassName()));
 	}
 
 	private IOException reportInvalidAddress(SerfMessage.Query query) {

@@ -1,16 +1,20 @@
 package io.membership.spring.internal.handler;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.membership.Subscription;
 import io.membership.cluster.SerfEvent;
 import io.membership.cluster.internal.DispatchedQuery;
+import io.membership.cluster.internal.Refusal;
 import io.membership.internal.spi.Futures;
 import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.RateLimit;
@@ -41,6 +45,14 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 public final class HandlerMethodDispatcher extends ContextSubscriber implements SmartInitializingSingleton {
 
+	/** What reflection, futures and Reactor wrap around a handler's exception. */
+	private static final Set<String> WRAPPER_CLASS_NAMES = Set.of("java.lang.reflect.InvocationTargetException",
+			"java.lang.reflect.UndeclaredThrowableException", "java.util.concurrent.CompletionException",
+			"java.util.concurrent.ExecutionException", "reactor.core.Exceptions$ReactiveException");
+
+	/** Ends the search in a chain of causes that is circular. */
+	private static final int MAX_CAUSE_DEPTH = 16;
+
 	private static final Logger logger = LoggerFactory.getLogger(HandlerMethodDispatcher.class);
 
 	private final RateLimit unsentAnswerWarnings = new RateLimit(Duration.ofSeconds(10));
@@ -58,6 +70,8 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	private final QueryThreads queryThreads;
 
 	private volatile @Nullable Subscription userEventSubscription;
+
+	private volatile @Nullable Predicate<String> ownQueries;
 
 	private volatile @Nullable Runnable releaseQueries;
 
@@ -90,6 +104,7 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 			Predicate<String> own = (
 					name) -> methods.queryMethods().stream().anyMatch((each) -> each.handlesName(name));
 			Set<Predicate<String>> all = this.handledQueries.get();
+			this.ownQueries = own;
 			all.add(own);
 			this.releaseQueries = () -> all.remove(own);
 		}
@@ -140,18 +155,26 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 			.stream()
 			.filter((method) -> method.handlesName(query.name()))
 			.findFirst()
-			.ifPresentOrElse(
-					(method) -> this.queryThreads.submit(method, query,
-							() -> scope.call(() -> invokeHandler(method, cluster, query)), query::reject),
+			.ifPresentOrElse((method) -> this.queryThreads.submit(method, query,
+					() -> scope.call(() -> invokeHandler(method, cluster, query)), (reason) -> reject(query, reason)),
 					query::ignore);
+	}
+
+	private void reject(DispatchedQuery query, String reason) {
+		query.recordSkipped(reason);
+		// A parent or child context with a method for the same name may be running it.
+		boolean notRun = this.handledQueries.get()
+			.stream()
+			.noneMatch((other) -> !other.equals(this.ownQueries) && other.test(query.name()));
+		query.refuse(new Refusal(reason, notRun, ""));
 	}
 
 	private void invokeHandler(HandlerMethod method, InternalCluster cluster, UserEvent event) {
 		try {
 			this.observer.observeHandler(
 					method.toHandledMessage(ObservedMessageType.EVENT, event.getName(), event.getTraceParent()),
-					() -> AsyncResult.toCompletionStage(MessageHandlers.invokeWithPayload(method, event,
-							event::getPayload, this.payloadConverter)));
+					() -> AsyncResult.toCompletionStage(method.invoke(MessageHandlers.resolveArguments(method, event,
+							event::getPayload, this.payloadConverter))));
 		}
 		catch (Throwable ex) {
 			reportHandlerFailure(Level.ERROR, method, cluster, event.getName(), ex);
@@ -161,12 +184,16 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 	private CompletionStage<CompletionStage<?>> invokeHandler(HandlerMethod method, InternalCluster cluster,
 			DispatchedQuery query) {
 		QueryEvent event = new QueryEvent(query);
+		AtomicBoolean invoked = new AtomicBoolean();
 		CompletionStage<?> result;
 		try {
 			result = this.observer.observeHandler(
-					method.toHandledMessage(ObservedMessageType.QUERY, event.getName(), event.getTraceParent()),
-					() -> AsyncResult.toCompletionStage(MessageHandlers.invokeWithPayload(method, event,
-							event::getPayload, this.payloadConverter)));
+					method.toHandledMessage(ObservedMessageType.QUERY, event.getName(), event.getTraceParent()), () -> {
+						var arguments = MessageHandlers.resolveArguments(method, event, event::getPayload,
+								this.payloadConverter);
+						invoked.set(true);
+						return AsyncResult.toCompletionStage(method.invoke(arguments));
+					});
 		}
 		catch (Throwable ex) {
 			result = CompletableFuture.failedFuture(ex);
@@ -176,10 +203,20 @@ public final class HandlerMethodDispatcher extends ContextSubscriber implements 
 				// The caller learns of the failure, and decides whether it is an error.
 				reportHandlerFailure(Level.WARN, method, cluster, query.name(), failure);
 				// Notify the sender, so that it does not wait for its timeout. The
-				// exception is not disclosed to other members.
-				query.refuse("its handler has failed");
+				// exception's message is not disclosed, because it can contain anything.
+				query.refuse(
+						new Refusal("its handler has failed", false, invoked.get() ? thrownClassName(failure) : ""));
 			}
 		}).thenApply((value) -> sendAnswer(method, query, value));
+	}
+
+	private static String thrownClassName(Throwable failure) {
+		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+			.limit(MAX_CAUSE_DEPTH)
+			.map((cause) -> cause.getClass().getName())
+			.filter((name) -> !WRAPPER_CLASS_NAMES.contains(name))
+			.findFirst()
+			.orElse(failure.getClass().getName());
 	}
 
 	private CompletableFuture<@Nullable Void> sendAnswer(HandlerMethod method, DispatchedQuery query,

@@ -3,6 +3,7 @@ package io.membership.spring.internal.handler;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.membership.spring.OnQuery;
@@ -54,11 +55,18 @@ final class MessageHandlers {
 		return this.queryMethods;
 	}
 
-	/** Calls a method, and decodes the payload only if the method takes it. */
-	static @Nullable Object invokeWithPayload(HandlerMethod method, Object event, Supplier<byte[]> payload,
-			PayloadConverter payloads) {
-		return method
-			.invoke((type) -> isEvent(type) ? event : payloads.decode(payload.get(), payloadType(method, type)));
+	/**
+	 * Prepares the arguments of a method, and decodes the payload only if it takes it.
+	 */
+	static Function<ResolvableType, @Nullable Object> resolveArguments(HandlerMethod method, Object event,
+			Supplier<byte[]> payload, PayloadConverter payloads) {
+		Object decoded = method.parameterTypes()
+			.stream()
+			.filter((type) -> !isEvent(type))
+			.findFirst()
+			.map((type) -> payloads.decode(payload.get(), payloadType(method, type)))
+			.orElse(null);
+		return (type) -> isEvent(type) ? event : decoded;
 	}
 
 	private void checkParameters(HandlerMethod method, Class<?> event) {

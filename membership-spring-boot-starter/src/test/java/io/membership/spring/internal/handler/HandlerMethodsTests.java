@@ -179,8 +179,8 @@ class HandlerMethodsTests {
 
 	private void call(HandlerMethod method, String payload) {
 		byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
-		MessageHandlers.invokeWithPayload(method, new UserEvent(Mockito.mock(SerfEvent.User.class)), () -> bytes,
-				this.payloads);
+		method.invoke(MessageHandlers.resolveArguments(method, new UserEvent(Mockito.mock(SerfEvent.User.class)),
+				() -> bytes, this.payloads));
 	}
 
 	record Order(int id) {
