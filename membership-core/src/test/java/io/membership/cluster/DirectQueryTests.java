@@ -258,11 +258,11 @@ class DirectQueryTests extends ClusterScenario {
 		PendingQuery call = ask("n1", refusals::add);
 		run(1);
 		Refusal refusal = new Refusal("failed", false, "com.example.Conflict");
-		this.simulation.network().silent(node(0).address(), true);
+		this.simulation.network().conditions(LinkConditions.GOOD.withPacketsBlocked());
 		((DispatchedQuery) runs.getFirst()).refuse(refusal);
 		run(1);
 		assertThat(refusals).isEmpty();
-		this.simulation.network().silent(node(0).address(), false);
+		this.simulation.network().conditions(LinkConditions.GOOD);
 		finish(call.result());
 		assertThat(refusals).containsExactly(refusal);
 	}

@@ -1,6 +1,7 @@
 package io.membership.spring.integration;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
@@ -10,7 +11,9 @@ import io.membership.spring.ClusterTemplate;
 import io.membership.spring.OnQuery;
 import io.membership.spring.QueryHandlerException;
 import io.membership.spring.QueryRejectedException;
+import io.membership.spring.QueryTimeoutException;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.spring.event.QueryEvent;
 import io.membership.spring.internal.handler.HandlerMethodDispatcher;
 import io.membership.spring.internal.handler.QueryThreads;
 import io.membership.spring.internal.spi.ClusterRuntime;
@@ -29,10 +32,12 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
 import org.springframework.test.util.ReflectionTestUtils;
 
 import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 /** What the exception of a call says about its handler. */
@@ -109,10 +114,33 @@ class AskFailureTests {
 		assertThat(failureOf(cluster, "self", "count", "1")).isExactlyInstanceOf(QueryHandlerException.class);
 	}
 
+	@Test
+	void aListenerInAChildContextThatStartedLaterIsAHandler() {
+		ConfigurableApplicationContext parent = this.applications.start("self");
+		ClusterTemplate cluster = parent.getBean(ClusterTemplate.class);
+		assertThat(failureOf(cluster, "self", "later", "")).isInstanceOf(QueryRejectedException.class);
+		try (ConfigurableApplicationContext child = TestApplications
+			.of(MembershipAutoConfiguration.class, SilentListener.class)
+			.withParent(parent)
+			.run()) {
+			assertThatExceptionOfType(QueryTimeoutException.class)
+				.isThrownBy(() -> cluster.ask("self", "later").timeout(Duration.ofMillis(300)).answer(String.class));
+		}
+		assertThat(failureOf(cluster, "self", "later", "")).isInstanceOf(QueryRejectedException.class);
+	}
+
 	private static QueryHandlerException failureOf(ClusterTemplate cluster, String member, String name,
 			String payload) {
 		return catchThrowableOfType(QueryHandlerException.class,
 				() -> cluster.ask(member, name).payload(payload).timeout(Eventually.TIMEOUT).answer(String.class));
+	}
+
+	static class SilentListener {
+
+		@EventListener
+		void on(QueryEvent event) {
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -33,7 +33,7 @@ public final class ParentEventForwarder extends ContextSubscriber {
 	 * Runs after the parent's own listeners, so that a failing listener in the child does
 	 * not affect them.
 	 */
-	private record ForwardingListener(ConfigurableApplicationContext context,
+	record ForwardingListener(ConfigurableApplicationContext context,
 			ConfigurableApplicationContext parent) implements ApplicationListener<ApplicationEvent>, Subscription {
 
 		/**
