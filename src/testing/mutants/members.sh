@@ -85,3 +85,14 @@ mutant 'an accusation is not repeated before the verdict' MissedLeaveTests#twoMe
   Suspicions.java 'this.stateRepair.repeatAccusation(node);' ''
 mutant 'every accuser starts a push/pull' OutageTests#aLostZoneCausesNoBurstOfPushPulls \
   Suspicions.java '!suspicion.isShared()' 'true'
+
+mutant 'an isolated member refutes its failure without learning of it' LocalOutagesTests#eachIsolationIsReportedOnce \
+  StateRepair.java '(node.status() == MemberStatus.FAILED) ?' 'false ?'
+mutant 'each copy of a verdict is an outage' LocalOutagesTests#aVerdictWithoutARunIsReportedOnceHoweverOftenAndLateItArrives \
+  LocalOutages.java 'accused <= this.handledIncarnation ||' ''
+mutant 'a pause and its verdict are two outages' LocalOutagesTests#eachLongPauseIsReportedOnce \
+  LocalOutages.java 'accused > this.pausedIncarnation ||' 'true ||'
+mutant 'a verdict on another run is an outage' LocalOutagesTests#aLateVerdictOnAnotherProcessIsNotReported \
+  LocalOutages.java 'run == 0 || run == this.context.runId()' 'true'
+mutant 'a restarted seed reports the failure of its earlier run' LocalOutagesTests#aVerdictThatGreetsARestartedSeedIsNotReportedEvenIfItIsRepeatedLater \
+  LocalOutages.java 'this.context.now() - this.firstPeerNanos >= this.suspicions.minTimeoutNanos()' 'true'

@@ -47,9 +47,9 @@ import io.membership.gossip.internal.state.Awareness;
 import io.membership.gossip.internal.state.CapabilityRepair;
 import io.membership.gossip.internal.state.FailureDeclarer;
 import io.membership.gossip.internal.state.LocalMember;
+import io.membership.gossip.internal.state.LocalOutages;
 import io.membership.gossip.internal.state.NameClaims;
 import io.membership.gossip.internal.state.NameHolderCheck;
-import io.membership.gossip.internal.state.Outages;
 import io.membership.gossip.internal.state.PushPullRequests;
 import io.membership.gossip.internal.state.Reachability;
 import io.membership.gossip.internal.state.StateMachine;
@@ -253,7 +253,7 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				(metadata) -> this.channelSupport.taggedRunId(metadata));
 		this.aliveGate = new AliveGate(this.context, localAddress, this.table,
 				new VetoRunner(this.context, this.delegateCalls), delegates.alive(), this.stateMachine,
-				this.capabilityRepair, new Outages(this.context, this.table, suspicions, this::isEstablished,
+				this.capabilityRepair, new LocalOutages(this.context, this.table, suspicions, this::isEstablished,
 						() -> subscribers.publish(new Notice.Outage())));
 
 		// Build push/pull and the parts that join, leave and diagnose.

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * earlier run. All its copies name the same incarnation, which the refutation ends, so
  * each incarnation of this run is reported at most once. Confined to the event loop.
  */
-public final class Outages {
+public final class LocalOutages {
 
 	/**
 	 * How long a verdict counts as the result of a pause. If no peer has noticed the
@@ -48,7 +48,7 @@ public final class Outages {
 
 	private long pauseEndNanos;
 
-	public Outages(NodeContext context, MemberTable table, Suspicions suspicions, BooleanSupplier established,
+	public LocalOutages(NodeContext context, MemberTable table, Suspicions suspicions, BooleanSupplier established,
 			Runnable report) {
 		this.context = context;
 		this.table = table;

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link Outages}. */
-class OutagesTests {
+/** Tests for {@link LocalOutages}. */
+class LocalOutagesTests {
 
 	/** The name of the member, for each report. */
 	private final List<String> reports = new ArrayList<>();
@@ -221,6 +221,20 @@ class OutagesTests {
 		peer.tell(member, peer.dead(name, incarnation()));
 		run(1);
 		assertThat(this.reports).hasSize(1);
+	}
+
+	@Test
+	void aVerdictThatGreetsARestartedSeedIsNotReportedEvenIfItIsRepeatedLater() {
+		this.cluster = Memberlists.cluster(1);
+		SimulatedMember seed = watch(this.cluster.start("m0"));
+		run(20);
+		ScriptedPeer agent = ScriptedPeer.joined(this.cluster, "agent", seed);
+		Message.Dead earlierRun = agent.dead(seed.name(), incarnation());
+		agent.tell(seed, earlierRun);
+		run(20);
+		agent.tell(seed, earlierRun);
+		run(1);
+		assertThat(this.reports).isEmpty();
 	}
 
 	@Test
