@@ -17,7 +17,7 @@ function pages(folder, ...first) {
 const groups = {
   'Getting started': ['getting-started'],
   Guides: pages('guides', 'member-events', 'messaging', 'testing', 'security', 'monitoring', 'kubernetes',
-    'docker-and-clouds', 'serf-and-memberlist', 'service-discovery', 'migrating-from-eureka', 'scheduled-jobs', 'caching', 'replicated-maps',
+    'docker-and-clouds', 'serf-and-memberlist', 'service-discovery', 'migrating-from-eureka', 'scheduled-jobs', 'sharding', 'caching', 'replicated-maps',
     'leader-election', 'migrating-from-hazelcast-and-jgroups'),
   Reference: pages('reference', 'guarantees', 'limits', 'compatibility', 'properties', 'endpoints', 'meters', 'troubleshooting'),
   Internals: pages('internals', 'architecture', 'algorithms', 'memory-bounds')

@@ -48,7 +48,7 @@ class MixedClusterExampleTests {
 	static void startCluster(@TempDir Path folder) throws IOException, ClassNotFoundException {
 		DocumentExamples.compile(DocumentExamples.all()
 			.stream()
-			.filter((example) -> example.getName().matches(".*/(Coordinator|Chat|BlockedAddresses)\\.java"))
+			.filter((example) -> example.getName().matches(".*/(Coordinator|Exports|BlockedAddresses)\\.java"))
 			.toList(), folder);
 		loader = new URLClassLoader(new URL[] { folder.toUri().toURL() }, Application.class.getClassLoader());
 		ClusterTemplate mailer = applications.start("mailer").getBean(ClusterTemplate.class);
@@ -59,10 +59,10 @@ class MixedClusterExampleTests {
 		eventually(() -> assertThat(mailer.members()).hasSize(2));
 		// This quorum forms only if the mailer and the agent count toward it.
 		TestApplications instances = applications
-			.withSources(loader.loadClass("Coordinator"), loader.loadClass("Chat"),
+			.withSources(loader.loadClass("Coordinator"), loader.loadClass("Exports"),
 					loader.loadClass("BlockedAddresses"))
-			.withProperties("spring.application.name=orders", "membership.tags.app=orders", "membership.tags.tier=chat",
-					"membership.quorum.size=4", "membership.queries.timeout-multiplier=300");
+			.withProperties("spring.application.name=orders", "membership.tags.app=orders", "membership.quorum.size=4",
+					"membership.queries.timeout-multiplier=300");
 		instances.start("old");
 		call("old", "blockedAddresses", "block", "192.0.2.1");
 		instances.start("new");
@@ -78,11 +78,10 @@ class MixedClusterExampleTests {
 	}
 
 	@Test
-	void everyRoomIsPlacedOnOneInstanceOfTheChat() {
-		for (int room = 0; room < 20; room++) {
-			assertThat(call("old", "chat", "post", "room-" + room, "Hello")).isEqualTo(1);
-			assertThat(call("new", "chat", "post", "room-" + room, "Hi")).isEqualTo(2);
-		}
+	void anInstanceReportsTheProgressOfAnExportOnAnother() {
+		call("old", "exports", "onProgress", "export-1", 40);
+		assertThat(call("new", "exports", "progress", "old", "export-1")).isEqualTo(40);
+		assertThat(call("old", "exports", "progress", "new", "export-1")).isNull();
 	}
 
 	@Test

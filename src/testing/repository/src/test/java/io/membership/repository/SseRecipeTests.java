@@ -8,14 +8,11 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,15 +27,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import javax.tools.ToolProvider;
-
 import io.membership.bus.internal.RemoteEvents;
 import io.membership.spring.ClusterTemplate;
-import io.membership.testing.DocumentExamples;
-import io.membership.testing.DocumentExamples.Example;
 import io.membership.testing.Eventually;
 import io.membership.testing.TestApplications;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,12 +38,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
-import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
@@ -66,9 +52,7 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.http.client.ReactorResourceFactory;
-import org.springframework.test.context.TestContextManager;
 import org.springframework.test.util.ReflectionTestUtils;
-import org.springframework.util.ClassUtils;
 
 import static io.membership.testing.Eventually.await;
 import static io.membership.testing.Eventually.eventually;
@@ -78,20 +62,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("ci")
 class SseRecipeTests {
 
-	private static final String PACKAGE = "com.example.notices";
-
 	private static final String RELOAD = "event:reload data:all";
 
 	private static final String END = "end of stream";
 
 	private static final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-	private static URLClassLoader examples;
+	@AutoClose
+	private static ExampleApplication examples;
 
 	@RegisterExtension
-	private final TestApplications applications = TestApplications.of(example("Application"), Server.class)
+	private final TestApplications applications = TestApplications.of(examples.type("Application"), Server.class)
 		.withBuilder((builder) -> builder.web(WebApplicationType.REACTIVE)
-			.resourceLoader(new DefaultResourceLoader(examples)))
+			.resourceLoader(new DefaultResourceLoader(examples.loader())))
 		.withProperties("spring.config.name=none", "server.address=127.0.0.1", "server.port=0",
 				"server.shutdown=graceful", "spring.lifecycle.timeout-per-shutdown-phase=10m",
 				"membership.suspicion.multiplier=60");
@@ -101,32 +84,9 @@ class SseRecipeTests {
 
 	private final List<Client> clients = new ArrayList<>();
 
-	/** Puts the examples in the package of an application, as a reader would. */
 	@BeforeAll
 	static void compile(@TempDir Path folder) throws IOException {
-		List<String> arguments = new ArrayList<>(
-				List.of("-proc:none", "-d", folder.toString(), "-classpath", System.getProperty("java.class.path")));
-		arguments.add(write(folder, "Application.java",
-				"@org.springframework.boot.autoconfigure.SpringBootApplication class Application {}"));
-		for (Example example : DocumentExamples.all()) {
-			for (String file : List.of("Notices.java", "NoticesTests.java")) {
-				if (example.getName().endsWith("/" + file)) {
-					arguments.add(write(folder, file, example.getCharContent(false)));
-				}
-			}
-		}
-		assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
-			.isZero();
-		examples = new URLClassLoader(new URL[] { folder.toUri().toURL() }, SseRecipeTests.class.getClassLoader());
-	}
-
-	private static String write(Path folder, String file, CharSequence source) throws IOException {
-		return Files.writeString(folder.resolve(file), "package " + PACKAGE + "; " + source).toString();
-	}
-
-	@AfterAll
-	static void closeExamples() throws IOException {
-		examples.close();
+		examples = new ExampleApplication(folder, "Notices", "NoticesTests");
 	}
 
 	@AfterEach
@@ -161,7 +121,7 @@ class SseRecipeTests {
 		Client client = connect("a");
 		CountDownLatch emitting = new CountDownLatch(1);
 		CountDownLatch released = new CountDownLatch(1);
-		Flux<?> stream = ReflectionTestUtils.invokeMethod(a.getBean(example("Notices")), "stream");
+		Flux<?> stream = ReflectionTestUtils.invokeMethod(a.getBean(examples.type("Notices")), "stream");
 		stream.skip(1).next().subscribe((event) -> {
 			emitting.countDown();
 			Eventually.blockUntil(released, "the second notice");
@@ -275,22 +235,7 @@ class SseRecipeTests {
 
 	@Test
 	void thePrintedTestsPass() {
-		Class<?> tests = example("NoticesTests");
-		SummaryGeneratingListener results = new SummaryGeneratingListener();
-		ClassLoader original = ClassUtils.overrideThreadContextClassLoader(examples);
-		try {
-			LauncherFactory.create(LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build())
-				.execute(LauncherDiscoveryRequestBuilder.request()
-					.selectors(DiscoverySelectors.selectClass(tests))
-					.enableImplicitConfigurationParameters(false)
-					.build(), results);
-			new TestContextManager(tests).getTestContext().markApplicationContextDirty(null);
-		}
-		finally {
-			Thread.currentThread().setContextClassLoader(original);
-		}
-		assertThat(results.getSummary().getFailures()).map(Failure::getException).isEmpty();
-		assertThat(results.getSummary().getTestsSucceededCount()).isEqualTo(2);
+		assertThat(examples.runTests("NoticesTests")).isEqualTo(2);
 	}
 
 	private void startBoth() {
@@ -337,7 +282,7 @@ class SseRecipeTests {
 	}
 
 	private static int subscribers(ConfigurableApplicationContext instance) {
-		Object sink = ReflectionTestUtils.getField(instance.getBean(example("Notices")), "sink");
+		Object sink = ReflectionTestUtils.getField(instance.getBean(examples.type("Notices")), "sink");
 		return ((Sinks.Many<?>) sink).currentSubscriberCount();
 	}
 
@@ -354,11 +299,7 @@ class SseRecipeTests {
 	}
 
 	private static Object notice(String text) {
-		return BeanUtils.instantiateClass(BeanUtils.getResolvableConstructor(example("Notices$Notice")), text);
-	}
-
-	private static Class<?> example(String name) {
-		return ClassUtils.resolveClassName(PACKAGE + "." + name, examples);
+		return BeanUtils.instantiateClass(BeanUtils.getResolvableConstructor(examples.type("Notices$Notice")), text);
 	}
 
 	/** Reads only on request, so a test stalls it by not asking for events. */

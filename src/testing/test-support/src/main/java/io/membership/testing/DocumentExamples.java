@@ -27,7 +27,7 @@ public final class DocumentExamples {
 
 	private static final Pattern JAVA_CODE_BLOCK = Pattern.compile("(?ms)^ *```java\n(.*?)^ *```$");
 
-	private static final Pattern CLASS_DECLARATION = Pattern.compile("(?m)^(?:public )?class (\\w+)");
+	private static final Pattern CLASS_DECLARATION = Pattern.compile("(?m)^(?:public )?(?:class|record) (\\w+)");
 
 	private static final Pattern OPTIONAL_MODULE_IMPORT = Pattern
 		.compile("import io\\.membership\\.(agent|bus|channel|catalog|console|discovery|jobs|test)\\.");
@@ -120,8 +120,9 @@ public final class DocumentExamples {
 		 * @return {@code false} if the starter is sufficient
 		 */
 		public boolean requiresOptionalModule() {
-			return OPTIONAL_MODULE_IMPORT.matcher(this.source).find() || requiresSpringCloud()
-					|| requiresSpringSecurity();
+			// The classes of the sharding guide use each other.
+			return OPTIONAL_MODULE_IMPORT.matcher(this.source).find() || getName().startsWith("/sharding.md/")
+					|| requiresSpringCloud() || requiresSpringSecurity();
 		}
 
 		/**

@@ -17,7 +17,8 @@ class SampleJvmTests {
 
 	@Test
 	void theSampleRunsWithoutUnsafeOrNativeAccessAndWithoutAJvmWarning(@TempDir Path folder) {
-		// A library can swallow a denial, so the second JVM keeps the defaults, which warn
+		// A library can swallow a denial, so the second JVM keeps the defaults, which
+		// warn
 		try (SampleProcess strict = new SampleProcess(folder, "strict", Map.of()) {
 
 			@Override
