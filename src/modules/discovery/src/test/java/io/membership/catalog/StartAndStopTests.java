@@ -113,6 +113,8 @@ class StartAndStopTests {
 		}
 
 		this.cluster.world.await(leaving.cluster.leave());
+		// The leave completes when its messages are sent, so the last may be in flight
+		this.cluster.world.advance(Duration.ofMillis(10));
 		assertThat(late.member.statusOf("n2")).isEqualTo(MemberStatus.LEFT);
 	}
 
