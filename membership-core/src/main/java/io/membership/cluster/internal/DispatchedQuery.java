@@ -24,6 +24,9 @@ public interface DispatchedQuery extends ReceivedQuery {
 	/** Declines the query, as {@link #refuse(String)} does. */
 	void refuse(Refusal refusal);
 
+	/** Leaves open whether a handler ran, even if all listeners ignore the query. */
+	void markPossiblyHandled();
+
 	boolean isAnswered();
 
 	/** Returns the size of the member's memory budget in bytes. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.cluster.ReceivedQuery;
+import io.membership.cluster.internal.DispatchedQuery;
 import io.membership.internal.spi.SafeText;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ public final class QueryEvent extends ApplicationEvent {
 	 * @return the name, untrusted text
 	 */
 	public String getName() {
-		return this.query.name();
+		return read().name();
 	}
 
 	/**
@@ -42,7 +43,7 @@ public final class QueryEvent extends ApplicationEvent {
 	 * @return a copy of the bytes
 	 */
 	public byte[] getPayload() {
-		return this.query.payload();
+		return read().payload();
 	}
 
 	/**
@@ -50,7 +51,7 @@ public final class QueryEvent extends ApplicationEvent {
 	 * @return the bytes decoded as UTF-8, malformed bytes replaced; untrusted text
 	 */
 	public String getText() {
-		return new String(this.query.payload(), StandardCharsets.UTF_8);
+		return new String(getPayload(), StandardCharsets.UTF_8);
 	}
 
 	/**
@@ -109,9 +110,20 @@ public final class QueryEvent extends ApplicationEvent {
 		return this.query.traceParent().orElse(null);
 	}
 
+	/**
+	 * A lambda or a listener of all events is not known to be a handler. Once it has read
+	 * the query, the sender must not conclude that no handler ran.
+	 */
+	private ReceivedQuery read() {
+		if (this.query instanceof DispatchedQuery dispatched) {
+			dispatched.markPossiblyHandled();
+		}
+		return this.query;
+	}
+
 	@Override
 	public String toString() {
-		return "QueryEvent[" + SafeText.of(getName()) + "]";
+		return "QueryEvent[" + SafeText.of(this.query.name()) + "]";
 	}
 
 }

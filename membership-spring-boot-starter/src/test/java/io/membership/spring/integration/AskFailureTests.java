@@ -129,6 +129,19 @@ class AskFailureTests {
 		assertThat(failureOf(cluster, "self", "later", "")).isInstanceOf(QueryRejectedException.class);
 	}
 
+	@Test
+	@Verifies("ask-outcome")
+	void aLambdaThatHasReadTheQueryMayHaveHandledIt() {
+		ConfigurableApplicationContext context = this.applications.start("self");
+		ClusterTemplate cluster = context.getBean(ClusterTemplate.class);
+		context.addApplicationListener((event) -> event.toString());
+		assertThat(failureOf(cluster, "self", "book", "")).isInstanceOf(QueryRejectedException.class);
+		// Spring cannot determine the event type of a lambda
+		context.addApplicationListener((QueryEvent event) -> event.getName());
+		assertThat(failureOf(cluster, "self", "book", "")).isExactlyInstanceOf(QueryHandlerException.class);
+		assertThat(cluster.ask("self", "count").payload(1).timeout(Eventually.TIMEOUT).answer(Integer.class)).isOne();
+	}
+
 	private static QueryHandlerException failureOf(ClusterTemplate cluster, String member, String name,
 			String payload) {
 		return catchThrowableOfType(QueryHandlerException.class,

@@ -132,6 +132,11 @@ public final class IncomingQuery implements DispatchedQuery, KeyQuery {
 	}
 
 	@Override
+	public void markPossiblyHandled() {
+		this.unhandledRefusal = new Refusal(this.unhandledRefusal.reason());
+	}
+
+	@Override
 	public void ignore() {
 		adjustPendingListeners(-1);
 	}
