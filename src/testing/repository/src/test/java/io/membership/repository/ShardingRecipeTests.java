@@ -4,9 +4,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import io.membership.jobs.autoconfigure.MembershipJobsAutoConfiguration;
 import io.membership.spring.ClusterTemplate;
+import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
+import io.membership.testing.Eventually;
 import io.membership.testing.ExpectedError;
 import io.membership.testing.SlowStart;
 import io.membership.testing.TestApplications;
@@ -17,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.io.DefaultResourceLoader;
@@ -85,6 +90,28 @@ class ShardingRecipeTests {
 	}
 
 	@Test
+	void anInstanceAcceptsNoCartUntilAllOthersKnowIt() {
+		// Lacks the handlers, so it never confirms, like an instance that has missed a
+		// tag
+		ConfigurableApplicationContext unaware = TestApplications.of(Unaware.class)
+			.start("unaware", "spring.config.name=none", "membership.tags.carts=ready");
+		CompletableFuture<?> start;
+		try (unaware) {
+			start = CompletableFuture.runAsync(() -> this.applications.start("new", TestApplications.joining(unaware)),
+					(task) -> Thread.ofPlatform().start(task));
+			ClusterTemplate cluster = unaware.getBean(ClusterTemplate.class);
+			eventually(() -> assertThat(cluster.members(Map.of("carts", "ready"))).hasSize(2));
+			assertThat(cluster.ask("new", "carts.keep")
+				.payload(Map.of("id", "cart-0", "cart", Map.of("version", 1, "items", Map.of(), "writes", Map.of())))
+				.timeout(Eventually.TIMEOUT)
+				.answer(Boolean.class)).isFalse();
+			assertThat(start).isNotDone();
+		}
+		Eventually.result(start, "the start");
+		addToEachCart("new", 1);
+	}
+
+	@Test
 	@ExpectedError("FullException")
 	void anExceptionOfTheHandlerIsNotRetried() {
 		this.applications.start("only");
@@ -107,6 +134,11 @@ class ShardingRecipeTests {
 		synchronized (store) {
 			return Map.copyOf((Map<?, ?>) ReflectionTestUtils.getField(store, "carts"));
 		}
+	}
+
+	@ImportAutoConfiguration({ MembershipAutoConfiguration.class, MembershipJobsAutoConfiguration.class })
+	static class Unaware {
+
 	}
 
 }
