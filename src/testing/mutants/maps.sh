@@ -24,3 +24,7 @@ mutant 'a full map refuses to overwrite a value' MapMemoryTests#aFullMapAcceptsA
   MapTable.java 'entry.weight() - freed' 'entry.weight()'
 mutant 'a holder stays unreachable after it has returned' HoldersTests#aHolderThatHasReturnedWithoutTheMapIsNotAwaited \
   Holders.java $'this.unreachableSinceNanos.remove(name);\n\t\t\tClusterMember before' 'ClusterMember before'
+mutant 'a wildcard hides a map from its listener' MapListenerTests#eachListenerHearsExactlyTheMapsOfItsValueType \
+  MapEvents.java '= withoutWildcards(valueType)' '= valueType'
+mutant 'an inherited listener hears every map' MapListenerTests#eachListenerHearsExactlyTheMapsOfItsValueType \
+  MapListenerFactory.java '(method, 0, type)' '(method, 0)'

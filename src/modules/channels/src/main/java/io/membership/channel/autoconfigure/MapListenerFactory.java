@@ -13,7 +13,8 @@ import org.springframework.core.ResolvableType;
 
 /**
  * Limits each listener of {@link ReplicatedMapEvent} to its value type. Spring ignores
- * that type for an event whose own contains a wildcard or a raw type.
+ * that type if the listener inherits it as a type variable, or if the event's own type
+ * involves a raw type.
  */
 final class MapListenerFactory implements EventListenerFactory, Ordered, AopInfrastructureBean {
 
@@ -24,7 +25,7 @@ final class MapListenerFactory implements EventListenerFactory, Ordered, AopInfr
 
 	@Override
 	public ApplicationListener<?> createApplicationListener(String beanName, Class<?> type, Method method) {
-		ResolvableType declared = ResolvableType.forMethodParameter(method, 0);
+		ResolvableType declared = ResolvableType.forMethodParameter(method, 0, type);
 		return new ApplicationListenerMethodAdapter(beanName, type, method) {
 
 			@Override

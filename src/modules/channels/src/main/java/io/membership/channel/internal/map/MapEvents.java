@@ -1,8 +1,12 @@
 package io.membership.channel.internal.map;
 
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import io.membership.channel.ReplicatedMapEvent;
 import io.membership.channel.ReplicatedMapEvent.Kind;
@@ -30,6 +34,9 @@ final class MapEvents<V> {
 	private record Mark(CompletableFuture<Void> reached) implements Item {
 	}
 
+	private record ArrayType(Type getGenericComponentType) implements GenericArrayType {
+	}
+
 	private static final Mailbox.Limits LIMITS = new Mailbox.Limits(4096, 4 * 1024 * 1024);
 
 	private final String name;
@@ -45,12 +52,28 @@ final class MapEvents<V> {
 	MapEvents(String name, ResolvableType valueType, MapValues values, InternalMemberlist member, MapClock clock,
 			Consumer<? super ReplicatedMapEvent<V>> listener) {
 		this.name = name;
-		this.valueType = valueType;
+		this.valueType = withoutWildcards(valueType);
 		this.values = values;
 		this.mailbox = new Mailbox<>("of map " + name, (item) -> deliver(item, listener),
 				(task) -> Objects.requireNonNull(clock.runtime()).blockingExecutor().execute(task), LIMITS,
 				new NetEffect(), new MailboxMetrics(), member.runningListeners(), clock::nanoTime);
 		this.mailbox.pause();
+	}
+
+	/**
+	 * Replaces each wildcard with its bound. Kotlin writes {@code Set<? extends Flag>}
+	 * for a map, but {@code Set<Flag>} for its listener, which Spring would never call.
+	 */
+	private static ResolvableType withoutWildcards(ResolvableType type) {
+		if (type.isArray() && !(type.getComponentType().getType() instanceof Class)) {
+			return ResolvableType.forType(new ArrayType(withoutWildcards(type.getComponentType()).getType()));
+		}
+		// The bound of a type variable can refer to that variable.
+		if (!type.hasGenerics() || type.getType() instanceof TypeVariable) {
+			return ResolvableType.forClass(type.toClass());
+		}
+		return ResolvableType.forClassWithGenerics(type.toClass(),
+				Stream.of(type.getGenerics()).map(MapEvents::withoutWildcards).toArray(ResolvableType[]::new));
 	}
 
 	/** Starts publishing. The member must have been started. */
