@@ -105,7 +105,7 @@ public final class MembershipRemoteEventsAutoConfiguration {
 
 	@Bean
 	static CacheManagerPostProcessor membershipCacheManagerPostProcessor(ObjectProvider<DefaultClusterCaches> caches) {
-		return new CacheManagerPostProcessor(caches::getObject);
+		return new CacheManagerPostProcessor(SingletonSupplier.of(caches::getObject));
 	}
 
 	/**

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 
 /**
  * Decorates a listed cache: sends its evictions to the other members, and discards values
@@ -37,6 +38,9 @@ final class CacheHandle implements Cache {
 
 	private final Cache target;
 
+	@SuppressWarnings("unused") // Keeps the KnownManager from being cleared.
+	private final CacheManager manager;
+
 	private final ListedCache listedCache;
 
 	private final DefaultClusterCaches caches;
@@ -52,8 +56,9 @@ final class CacheHandle implements Cache {
 	/** The times of the misses, oldest first. Guarded by itself. */
 	private final SequencedMap<Miss, Long> missTimes = new LinkedHashMap<>();
 
-	CacheHandle(Cache target, ListedCache listedCache, DefaultClusterCaches caches) {
+	CacheHandle(Cache target, CacheManager manager, ListedCache listedCache, DefaultClusterCaches caches) {
 		this.target = target;
+		this.manager = manager;
 		this.listedCache = listedCache;
 		this.caches = caches;
 		this.createdAtLogicalTime = listedCache.logicalTime();

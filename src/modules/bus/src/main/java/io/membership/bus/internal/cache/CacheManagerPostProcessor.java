@@ -8,7 +8,8 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.aop.scope.ScopedObject;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 
@@ -17,40 +18,55 @@ import org.springframework.cache.CacheManager;
  * proxy keeps the class of its manager unless that class is final.
  *
  * @param caches supplies the caches; called only if there is a cache manager or a bean
- * with caching advice
+ * with caching advice. It must still work while the beans are being destroyed
  */
 public record CacheManagerPostProcessor(
-		Supplier<DefaultClusterCaches> caches) implements BeanPostProcessor, AopInfrastructureBean {
+		Supplier<DefaultClusterCaches> caches) implements DestructionAwareBeanPostProcessor, AopInfrastructureBean {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		if (bean instanceof Advised proxy && !proxy.isFrozen()) {
 			CacheAdviceMarker.addTo(proxy, this.caches);
 		}
-		if (!(bean instanceof CacheManager manager) || this.caches.get().cacheNames().isEmpty()) {
+		// A scoped proxy has no caches. Each of its targets passes through here.
+		if (!(bean instanceof CacheManager manager) || bean instanceof ScopedObject
+				|| this.caches.get().cacheNames().isEmpty()) {
 			return bean;
 		}
 		DefaultClusterCaches all = this.caches.get();
-		all.addCacheManager(manager);
+		KnownManager known = all.addCacheManager(manager);
 		ProxyFactory factory = new ProxyFactory(manager);
 		factory.setProxyTargetClass(!Modifier.isFinal(manager.getClass().getModifiers()));
 		factory.addAdvice((MethodInterceptor) (call) -> {
 			Object result = call.proceed();
 			if (call.getMethod().getName().equals("resetCaches")) {
-				all.clearCachesOf(manager);
+				all.clearCachesOf(known);
 			}
-			return (result instanceof Cache cache) ? decorate(cache, manager, all) : result;
+			return (result instanceof Cache cache) ? decorate(cache, manager, known, all) : result;
 		});
 		return factory.getProxy(manager.getClass().getClassLoader());
 	}
 
-	private static Cache decorate(Cache cache, CacheManager manager, DefaultClusterCaches all) {
+	@Override
+	public boolean requiresDestruction(Object bean) {
+		return bean instanceof CacheManager;
+	}
+
+	/** Forgets a manager immediately, because a closed one may reject evictions. */
+	@Override
+	public void postProcessBeforeDestruction(Object bean, String beanName) {
+		if (bean instanceof CacheManager manager) {
+			this.caches.get().removeCacheManager(manager);
+		}
+	}
+
+	private static Cache decorate(Cache cache, CacheManager manager, KnownManager known, DefaultClusterCaches all) {
 		ListedCache listed = all.findAndMarkUsed(cache.getName());
 		if (listed == null) {
 			return cache;
 		}
-		listed.addOwningManager(manager);
-		return new CacheHandle((cache instanceof CacheHandle inner) ? inner.target() : cache, listed, all);
+		known.markUsed(listed.name());
+		return new CacheHandle((cache instanceof CacheHandle inner) ? inner.target() : cache, manager, listed, all);
 	}
 
 }

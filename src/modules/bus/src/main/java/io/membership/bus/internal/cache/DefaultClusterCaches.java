@@ -57,7 +57,7 @@ public final class DefaultClusterCaches implements ApplicationListener<Applicati
 
 	private final Transactions transactions;
 
-	private final List<CacheManager> managers = new CopyOnWriteArrayList<>();
+	private final List<KnownManager> managers = new CopyOnWriteArrayList<>();
 
 	private final Map<String, ListedCache> listedCaches;
 
@@ -139,9 +139,9 @@ public final class DefaultClusterCaches implements ApplicationListener<Applicati
 	 * Clears a manager's listed caches on all members. Called after
 	 * {@link CacheManager#resetCaches}, which bypasses the decorators.
 	 */
-	void clearCachesOf(CacheManager manager) {
+	void clearCachesOf(KnownManager manager) {
 		for (ListedCache cache : this.listedCaches.values()) {
-			if (cache.isManagedBy(manager)) {
+			if (manager.findCache(cache.name()) != null) {
 				clear(cache.name());
 			}
 		}
@@ -274,8 +274,15 @@ public final class DefaultClusterCaches implements ApplicationListener<Applicati
 		return this.clearCountsByReason.get(reason.ordinal());
 	}
 
-	void addCacheManager(CacheManager manager) {
-		this.managers.add(manager);
+	KnownManager addCacheManager(CacheManager manager) {
+		this.managers.removeIf((each) -> each.refersTo(null));
+		KnownManager known = new KnownManager(manager);
+		this.managers.add(known);
+		return known;
+	}
+
+	void removeCacheManager(CacheManager manager) {
+		this.managers.removeIf((each) -> each.refersTo(manager));
 	}
 
 	String scope() {
