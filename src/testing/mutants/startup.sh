@@ -35,3 +35,13 @@ mutant 'readiness does not wait for the listeners' MapWaitTests#eachStepOfTheSta
   StateWait.java 'this.enabled && limit.isPositive()' 'false'
 mutant 'a map can be read before the fetch' MapWaitTests#eachStepOfTheStartupWaitsForTheMaps \
   MapEventPublisher.java 'deferLoaders(runtime.waitsForJoin())' 'deferLoaders(false)'
+mutant 'an unknown name is absent without a direct lookup' FirstStartTests#withoutADirectLookupAMemberFindsItsClusterAfterAnOutage \
+  SystemDns.java 'if (!addresses.isEmpty()) {' 'if (true) {'
+mutant 'a missing name is absent without a network' FirstStartTests#withoutANetworkAMissingNameCostsTheMinute \
+  SeedListing.java 'this.notFound = true;' ''
+mutant 'the hosts file shows that the name server works' FirstStartTests#theHostsFileDoesNotShowThatTheNameServerWorks \
+  SeedListing.java '.filter(this::isKnownToNameServer)' ''
+mutant 'the own name excuses the names of another domain' FirstStartTests#theOwnNameSaysNothingAboutAnotherDomain \
+  SeedListing.java 'domains.contains(domainOf(lookup.seed()))' '!domains.isEmpty()'
+mutant 'an outage of a .local search domain is an answer' FreshLookupTests#theRepliesDecideWhetherANameIsAbsent \
+  NameSearch.java '(domain) -> isIn(domain, name)' '(domain) -> false'

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import io.membership.Addresses;
 import io.membership.gossip.SeedProvider;
 import io.membership.internal.runtime.dns.DnsLookup;
+import io.membership.internal.runtime.dns.InconclusiveLookupException;
 import io.membership.internal.runtime.dns.JndiDns;
 import io.membership.internal.runtime.dns.NameSearch;
 import io.membership.internal.runtime.dns.SearchDomains;
@@ -34,7 +35,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * Unless name servers are configured, the system's resolver is also asked for addresses.
  * It is the only source on Windows and without the module {@code jdk.naming.dns}, where a
- * failure therefore looks like a name that does not exist.
+ * failure looks like a name that does not exist, so both cause an exception. A new member
+ * then waits for a minute before it starts a cluster.
  *
  * @since 0.1.0
  */
@@ -147,9 +149,10 @@ public final class DnsSeeds implements SeedProvider {
 			IOException cause = lookups.stream().allMatch(CompletableFuture::isDone) ? failure.get()
 					: new IOException("no answer in time");
 			if (seeds.isEmpty() && cause != null) {
-				throw new IOException(
+				IOException none = new IOException(
 						"No host of the service " + this.name + " has an address: " + SafeText.of(cause.getMessage()),
 						cause);
+				throw (cause instanceof InconclusiveLookupException) ? new InconclusiveLookupException(none) : none;
 			}
 			return seeds;
 		}

@@ -21,6 +21,8 @@ public final class FakeNetwork implements HostNetwork {
 
 	public @Nullable String podIp;
 
+	public boolean prefersIpv6;
+
 	/** The number of upcoming lookups that fail, as they do without file descriptors. */
 	public int failingLookups;
 
@@ -51,6 +53,11 @@ public final class FakeNetwork implements HostNetwork {
 	@Override
 	public @Nullable String podIp() {
 		return this.podIp;
+	}
+
+	@Override
+	public boolean prefersIpv6() {
+		return this.prefersIpv6;
 	}
 
 	public static InetAddress ip(String text) {

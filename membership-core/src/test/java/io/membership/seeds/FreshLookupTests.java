@@ -6,19 +6,24 @@ import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 
 import io.membership.internal.runtime.HostResolver;
+import io.membership.internal.runtime.dns.DnsLookup;
+import io.membership.internal.runtime.dns.ErrorReplyException;
 import io.membership.internal.runtime.dns.InconclusiveLookupException;
 import io.membership.internal.runtime.dns.JndiDns;
 import io.membership.internal.runtime.dns.SearchDomains;
 import io.membership.internal.runtime.dns.SystemDns;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -66,6 +71,12 @@ class FreshLookupTests {
 			127.0.0.53 | .                | 1     | orders         | 5    | ''          | absent
 			127.0.0.53 | lan              | 1     | orders         | 2    | ''          | failed
 			127.0.0.53 | .                | 1     | orders.test    | 2    | ''          | failed
+			127.0.0.53 | .                | 1     | orders.local   | 2    | ''          | absent
+			127.0.0.53 | .                | 1     | orders.LOCAL.  | 5    | ''          | absent
+			127.0.0.53 | lan              | 1     | orders.local   | 2    | local       | absent
+			127.0.0.53 | corp.local       | 1     | orders         | 2    | ''          | failed
+			127.0.0.53 | corp.local       | 1     | a.corp.local.  | 2    | ''          | failed
+			192.0.2.1  | .                | 1     | orders.local   | 2    | ''          | failed
 			127.0.0.11 | .                | 0     | orders         | 2    | ''          | absent
 			127.0.0.11 | lan              | 0     | orders         | 2    | ''          | inconclusive
 			127.0.0.11 | .                | 0     | tasks.orders   | 2    | ''          | inconclusive
@@ -113,12 +124,71 @@ class FreshLookupTests {
 	}
 
 	@Test
-	void withoutANameServerOrAClientTheSystemDecides() {
+	void withoutANameServerOrAClientAnUnknownNameIsInconclusive() {
 		this.dns.failing();
 		for (SystemDns names : List.of(names(KNOWS_NOTHING, "search lan"), new SystemDns(KNOWS_NOTHING, () -> null,
 				() -> SearchDomains.parse(SERVER), this.folder.resolve("hosts")))) {
-			assertThatExceptionOfType(UnknownHostException.class).isThrownBy(() -> names.resolveFresh("orders.test"));
+			assertThatExceptionOfType(InconclusiveLookupException.class)
+				.isThrownBy(() -> names.resolveFresh("orders.test"));
 		}
+	}
+
+	@Test
+	void aResolverThatUsesTcpNeedsNoReplyByUdp() throws IOException {
+		this.dns.dropping(1);
+		assertThat(names(KNOWS_EVERYTHING, SERVER + "options use-vc").resolveFresh("orders.test"))
+			.containsExactly(OTHER_SOURCE);
+		assertThatExceptionOfType(InconclusiveLookupException.class)
+			.isThrownBy(() -> names(KNOWS_NOTHING, SERVER + "options ndots:1 use-vc").resolveFresh("orders.test"));
+	}
+
+	/** The replies must arrive within a second. */
+	@Test
+	@Tag("ci")
+	void aResolverThatUsesTcpStillProfitsFromRepliesByUdp() {
+		SystemDns names = names(KNOWS_NOTHING, SERVER + "options use-vc");
+		eventually(() -> assertThatExceptionOfType(UnknownHostException.class)
+			.isThrownBy(() -> names.resolveFresh("orders.test")));
+		this.dns.failing();
+		eventually(() -> assertThatExceptionOfType(ErrorReplyException.class)
+			.isThrownBy(() -> names.resolveFresh("orders.test")));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "java.net.preferIPv4Stack, false, 10.0.0.1 fd00::1", "java.net.preferIPv4Stack, true, 10.0.0.1",
+			"java.net.preferIPv6Addresses, true, fd00::1 10.0.0.1" })
+	void theFlagsOfTheJvmSelectAndOrderTheFamilies(String flag, String value, String expected) throws IOException {
+		this.dns.address("both.test", "10.0.0.1").address("both.test", "fd00::1").address("four.test", "10.0.0.4");
+		Properties original = (Properties) System.getProperties().clone();
+		System.setProperty(flag, value);
+		try {
+			assertThat(DnsSeeds.ofAddresses("both.test.", 0, this.dns.servers()).seeds())
+				.containsExactly(expected.split(" "));
+			assertThat(names(KNOWS_NOTHING, SERVER).resolveAddresses("both.test")).containsExactly(expected.split(" "));
+			assertThat(names(KNOWS_NOTHING, SERVER).resolveAddresses("four.test")).containsExactly("10.0.0.4");
+		}
+		finally {
+			System.setProperties(original);
+		}
+	}
+
+	@Test
+	void theHostsOfAServiceAreInconclusiveWithoutADirectLookup() {
+		SystemDns names = names(KNOWS_NOTHING, "");
+		DnsSeeds seeds = new DnsSeeds("orders", 0, true, new DnsLookup() {
+
+			@Override
+			public List<String> resolveAddresses(String host) throws IOException {
+				return names.resolveAddresses(host);
+			}
+
+			@Override
+			public List<Service> resolveServices(String name) {
+				return List.of(new Service("pod.test", 7946, 0));
+			}
+
+		}, () -> SearchDomains.parse(""));
+		assertThatExceptionOfType(InconclusiveLookupException.class).isThrownBy(seeds::seeds);
 	}
 
 	@Test

@@ -47,11 +47,14 @@ public final class Exposure {
 			return network.advertiseAddress();
 		}
 		// A loopback socket reaches only addresses of its own family.
-		List<String> seeds = config.seeds().addresses();
-		boolean ipv6 = !seeds.isEmpty() && seeds.stream()
-			.map(Exposure::loopbackAddressOf)
-			.allMatch((address) -> address != null && !(address instanceof Inet4Address));
-		return ipv6 ? Objects.requireNonNull(Addresses.literal("::1")) : InetAddress.getLoopbackAddress();
+		List<String> families = config.seeds()
+			.addresses()
+			.stream()
+			.map((seed) -> Objects.requireNonNullElse(loopbackAddressOf(seed), InetAddress.getLoopbackAddress()))
+			.map((address) -> (address instanceof Inet4Address) ? "127.0.0.1" : "::1")
+			.distinct()
+			.toList();
+		return (families.size() == 1) ? InetAddress.ofLiteral(families.getFirst()) : InetAddress.getLoopbackAddress();
 	}
 
 	/**

@@ -67,6 +67,11 @@ final class SystemNetwork implements HostNetwork {
 		return System.getenv("POD_IP");
 	}
 
+	@Override
+	public boolean prefersIpv6() {
+		return Boolean.getBoolean("java.net.preferIPv6Addresses");
+	}
+
 	private static boolean isUp(NetworkInterface nic) {
 		try {
 			return nic.isUp();

@@ -54,6 +54,14 @@ public interface HostNetwork {
 	@Nullable String podIp();
 
 	/**
+	 * Returns whether the JVM was started with {@code java.net.preferIPv6Addresses=true}.
+	 * @return whether IPv6 comes first where both families are possible
+	 */
+	default boolean prefersIpv6() {
+		return false;
+	}
+
+	/**
 	 * Gives the network time to change. Returns immediately if the thread is interrupted.
 	 * @param time the longest time to block
 	 */

@@ -3,6 +3,7 @@ package io.membership.internal.runtime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 
 /** Resolves host names. Thread-safe; all calls block. */
 @FunctionalInterface
@@ -22,6 +23,14 @@ public interface HostResolver {
 	 */
 	default InetAddress[] resolveFresh(String host) throws IOException {
 		return resolve(host);
+	}
+
+	/**
+	 * Returns the addresses that a name server has for a host now, without any cache or
+	 * hosts file; none if it fails, or cannot be asked directly.
+	 */
+	default List<InetAddress> askNameServer(String host) {
+		return List.of();
 	}
 
 }

@@ -21,9 +21,9 @@ import org.slf4j.LoggerFactory;
  * Selects the advertise address when none is configured and the member is bound to a
  * wildcard. In order of preference: the Kubernetes pod address ({@code POD_IP}), the
  * source address of the route to a seed, that of the default route, an interface address
- * (private IPv4, other IPv4, unique local IPv6, other IPv6), loopback. An IPv4 socket
- * always gets an IPv4 address. Never fails, so that a member also starts on a machine
- * without a network.
+ * (private IPv4, other IPv4, unique local IPv6, other IPv6), loopback. If the JVM prefers
+ * IPv6, that family comes first within each step. An IPv4 socket always gets an IPv4
+ * address. Never fails, so that a member also starts on a machine without a network.
  */
 record AddressPicker(HostNetwork network) {
 
@@ -105,7 +105,8 @@ record AddressPicker(HostNetwork network) {
 	 */
 	private @Nullable Choice pickByRouteToSeeds(boolean ipv4Only, Collection<InetSocketAddress> seeds) {
 		List<InetSocketAddress> othersFirst = seeds.stream()
-			.sorted(Comparator.comparing((seed) -> this.network.isLocalAddress(seed.getAddress())))
+			.sorted(Comparator.comparing(InetSocketAddress::getAddress,
+					Comparator.comparing(this.network::isLocalAddress).thenComparing(this::isSecondChoice)))
 			.toList();
 		for (InetSocketAddress seed : othersFirst) {
 			InetAddress source = this.network.sourceAddressFor(seed);
@@ -117,7 +118,8 @@ record AddressPicker(HostNetwork network) {
 	}
 
 	private @Nullable Choice pickByDefaultRoute(boolean ipv4Only) {
-		for (String far : DEFAULT_ROUTE_TEST_ADDRESSES) {
+		for (String far : this.network.prefersIpv6() ? DEFAULT_ROUTE_TEST_ADDRESSES.reversed()
+				: DEFAULT_ROUTE_TEST_ADDRESSES) {
 			InetAddress destination = Addresses.literal(far);
 			InetAddress source = (destination != null)
 					? this.network.sourceAddressFor(new InetSocketAddress(destination, 9)) : null;
@@ -136,7 +138,7 @@ record AddressPicker(HostNetwork network) {
 				.thenComparing(HostNetwork.Link::index))
 			.flatMap((link) -> link.addresses().stream())
 			.filter((address) -> isAdvertisable(address, ipv4Only))
-			.min(Comparator.comparingInt(AddressPicker::preferenceRank))
+			.min(byPreference())
 			.map((address) -> createChoice(address, "no route leads to a seed, and there is no default route"))
 			.orElseGet(() -> pickLoopback(ipv4Only));
 	}
@@ -146,7 +148,7 @@ record AddressPicker(HostNetwork network) {
 			.stream()
 			.flatMap((link) -> link.addresses().stream())
 			.filter((address) -> address.isLoopbackAddress() && (!ipv4Only || address instanceof Inet4Address))
-			.min(Comparator.comparingInt(AddressPicker::preferenceRank))
+			.min(byPreference())
 			.orElseGet(InetAddress::getLoopbackAddress);
 		logger.warn("This machine has no {}address but loopback: members on other machines cannot reach this one{}",
 				ipv4Only ? "IPv4 " : "",
@@ -162,6 +164,14 @@ record AddressPicker(HostNetwork network) {
 	private static boolean isAdvertisable(InetAddress address, boolean ipv4Only) {
 		return !address.isAnyLocalAddress() && !address.isMulticastAddress() && !address.isLinkLocalAddress()
 				&& !address.isLoopbackAddress() && (!ipv4Only || address instanceof Inet4Address);
+	}
+
+	private Comparator<InetAddress> byPreference() {
+		return Comparator.comparing(this::isSecondChoice).thenComparingInt(AddressPicker::preferenceRank);
+	}
+
+	private boolean isSecondChoice(InetAddress address) {
+		return this.network.prefersIpv6() && address instanceof Inet4Address;
 	}
 
 	private static int preferenceRank(InetAddress address) {

@@ -1,11 +1,12 @@
 package io.membership.gossip.internal.sync;
 
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -18,7 +19,6 @@ import io.membership.gossip.internal.sync.SeedResolver.Lookup;
 import io.membership.internal.runtime.dns.InconclusiveLookupException;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.internal.spi.SafeText;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the seeds of one source for one {@link JoinRun}, hands each address to the run
@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * event loop.
  */
 final class SeedListing {
+
+	private static final Advice NO_NETWORK = new Advice("This machine had no network address when the member started.",
+			"Start the application after its host has one, or set membership.advertise-address.");
 
 	private final NodeRuntime runtime;
 
@@ -44,10 +47,15 @@ final class SeedListing {
 	/** The current addresses of other members. */
 	private final Set<InetSocketAddress> others = new HashSet<>();
 
+	/** The host names that lead to this member, until the name server is asked. */
+	private final List<String> ownNames = new ArrayList<>();
+
+	/** The lookups that have failed, or may have. */
+	private final List<Lookup> unresolved = new ArrayList<>();
+
 	private boolean listsSelf;
 
-	/** A lookup that has failed, or may have. */
-	private @Nullable Lookup unresolved;
+	private boolean notFound;
 
 	private boolean sourceFailed;
 
@@ -78,6 +86,13 @@ final class SeedListing {
 					unknown.stream().filter(JoinAddress::isHostName).map(List::of))
 			.filter((batch) -> !batch.isEmpty())
 			.forEach((batch) -> resolve(batch, expired));
+	}
+
+	/**
+	 * Records that a lookup has found nothing, which proves nothing without a network.
+	 */
+	void onNotFound() {
+		this.notFound = true;
 	}
 
 	/**
@@ -114,9 +129,8 @@ final class SeedListing {
 			if (!expired.test(lookup.seed())) {
 				current.addAll(lookup.addresses());
 			}
-			if (lookup.failure() != null
-					|| (lookup.error() != null && !this.fresh && JoinAddress.isHostName(lookup.seed()))) {
-				this.unresolved = lookup;
+			if (JoinAddress.isHostName(lookup.seed())) {
+				onNameResolved(lookup, self);
 			}
 		}
 		this.listsSelf |= self;
@@ -126,8 +140,24 @@ final class SeedListing {
 		onPartEnded();
 	}
 
+	private void onNameResolved(Lookup lookup, boolean self) {
+		if (self) {
+			this.ownNames.add(lookup.seed());
+		}
+		else if (lookup.failure() != null || (lookup.error() != null && !this.fresh)) {
+			this.unresolved.add(lookup);
+		}
+		else if (lookup.error() != null) {
+			onNotFound();
+		}
+	}
+
 	private void onPartEnded() {
 		if (--this.open > 0) {
+			return;
+		}
+		if (!this.ownNames.isEmpty() && this.unresolved.stream().anyMatch(SeedListing::isInconclusive)) {
+			skipNamesOfWorkingDomains();
 			return;
 		}
 		if (!this.sourceFailed) {
@@ -137,39 +167,77 @@ final class SeedListing {
 	}
 
 	/**
-	 * A list has not failed if it leads to another member's address. This member's own
-	 * name is weaker evidence, because the hosts file resolves it without a name server.
-	 * Only a fresh lookup tells a failure from a name that does not exist.
+	 * A name server that knows this member would also know the others of its domain. The
+	 * lookup of the seed does not show that, because the hosts file may have answered it.
 	 */
-	private void recordAnswer() {
-		Lookup lookup = this.unresolved;
-		if (hasNoNetwork()) {
-			this.evidence.onFailed(
-					new Advice("This machine had no network address when the member started.",
-							"Start the application after its host has one, or set membership.advertise-address."),
-					false);
-		}
-		else if (lookup == null || (this.fresh && !this.others.isEmpty())) {
-			this.evidence.onAnswered(this.others, this.listsSelf);
-		}
-		else if (lookup.failure() != null) {
-			IOException failure = lookup.failure();
-			this.evidence.onFailed(
-					new Advice(
-							"The seed " + JoinAddress.describe(lookup.seed()) + " cannot be resolved: "
-									+ SafeText.of(failure.getMessage()) + ".",
-							"Check the name server, or correct the seed."),
-					this.listsSelf || failure instanceof InconclusiveLookupException);
-		}
+	private void skipNamesOfWorkingDomains() {
+		List<String> names = List.copyOf(this.ownNames);
+		this.ownNames.clear();
+		this.open++;
+		this.runtime.blockingExecutor().execute(() -> {
+			List<String> domains = names.stream().filter(this::isKnownToNameServer).map(SeedListing::domainOf).toList();
+			this.runtime.execute(() -> {
+				this.unresolved
+					.removeIf((lookup) -> isInconclusive(lookup) && domains.contains(domainOf(lookup.seed())));
+				onPartEnded();
+			});
+		});
+	}
+
+	/** Blocks. A server can answer for localhost without knowing any host. */
+	private boolean isKnownToNameServer(String ownName) {
+		return this.resolver.askNameServer(ownName)
+			.anyMatch(
+					(address) -> !address.getAddress().isLoopbackAddress() && this.localAddress.isOwnAddress(address));
+	}
+
+	private static String domainOf(String seed) {
+		return JoinAddress.parse(seed, 1).host().toLowerCase(Locale.ROOT).replaceAll("^[^.]*|\\.$", "");
+	}
+
+	private static boolean isInconclusive(Lookup lookup) {
+		return lookup.failure() instanceof InconclusiveLookupException;
 	}
 
 	/**
-	 * Such a member cannot ask the seeds on other hosts, so their silence is no answer.
+	 * The only running member may be behind the name that has failed, so the other seeds
+	 * only let this one start after the minute. Only a fresh lookup tells a failure from
+	 * a name that does not exist.
 	 */
+	private void recordAnswer() {
+		if (isOnOneMachine()) {
+			this.unresolved.removeIf(SeedListing::isInconclusive);
+		}
+		// Such a member cannot ask the seeds on other hosts, so their silence is no
+		// answer.
+		if (hasNoNetwork() && this.others.stream().anyMatch((address) -> !address.getAddress().isLoopbackAddress())) {
+			this.evidence.onFailed(NO_NETWORK, false);
+		}
+		else if (this.unresolved.isEmpty() && this.notFound && hasNoNetwork()) {
+			this.evidence.onFailed(NO_NETWORK, true);
+		}
+		else if (this.unresolved.isEmpty()) {
+			this.evidence.onAnswered(this.others, this.listsSelf);
+		}
+		else if (this.fresh) {
+			this.evidence.onFailed(hasNoNetwork() ? NO_NETWORK : explain(this.unresolved.getFirst()), this.listsSelf
+					|| !this.others.isEmpty() || this.unresolved.stream().allMatch(SeedListing::isInconclusive));
+		}
+	}
+
+	private static Advice explain(Lookup lookup) {
+		return new Advice(
+				"The seed " + JoinAddress.describe(lookup.seed()) + " cannot be resolved: "
+						+ SafeText.of(Objects.requireNonNull(lookup.failure()).getMessage()) + ".",
+				"Check the name server, or correct the seed.");
+	}
+
 	private boolean hasNoNetwork() {
-		return this.localAddress.advertised().getAddress().isLoopbackAddress()
-				&& !this.localAddress.bound().getAddress().isLoopbackAddress()
-				&& this.others.stream().anyMatch((address) -> !address.getAddress().isLoopbackAddress());
+		return this.localAddress.advertised().getAddress().isLoopbackAddress() && !isOnOneMachine();
+	}
+
+	private boolean isOnOneMachine() {
+		return this.localAddress.bound().getAddress().isLoopbackAddress();
 	}
 
 }

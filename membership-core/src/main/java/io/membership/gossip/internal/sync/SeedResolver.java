@@ -139,6 +139,14 @@ public final class SeedResolver {
 		}
 	}
 
+	/** See {@link HostResolver#askNameServer}. Blocks. */
+	Stream<InetSocketAddress> askNameServer(String seed) {
+		JoinAddress address = JoinAddress.parse(seed, this.config.network().seedPort());
+		return this.resolver.askNameServer(address.host())
+			.stream()
+			.map((ip) -> new InetSocketAddress(ip, address.port()));
+	}
+
 	/**
 	 * Omits the addresses that a loopback socket cannot reach if the name also has one
 	 * that it can, as {@code localhost} has in both families.

@@ -240,6 +240,10 @@ public final class SeedSource {
 			List<String> subset = randomSubsetOf(seeds);
 			for (SeedListing run : runs) {
 				run.add(subset, this::isExpired);
+				// A seed table can be on this machine, and fails if it is unreachable.
+				if (seeds.isEmpty() && !(this.provider instanceof AnnouncingSeedProvider)) {
+					run.onNotFound();
+				}
 				run.finish(error != null && this.lateSeeds == null);
 			}
 		}

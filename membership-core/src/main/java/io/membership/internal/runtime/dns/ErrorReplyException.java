@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.io.Serial;
 
 /** A name server has replied, but with SERVFAIL or REFUSED. */
-final class ErrorReplyException extends IOException {
+public final class ErrorReplyException extends IOException {
 
 	@Serial
 	private static final long serialVersionUID = 1L;
 
 	private final boolean refusal;
 
-	ErrorReplyException(String message, boolean refusal, Throwable cause) {
+	public ErrorReplyException(String message, boolean refusal, Throwable cause) {
 		super(message, cause);
 		this.refusal = refusal;
 	}

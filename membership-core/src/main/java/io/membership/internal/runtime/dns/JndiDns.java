@@ -73,10 +73,14 @@ public final class JndiDns implements DnsLookup {
 
 	/**
 	 * Some servers refuse or ignore one record type, but answer for the other. A failed
-	 * AAAA query is so common that any answer to the A query outweighs it.
+	 * AAAA query is so common that any answer to the A query outweighs it. The JVM's
+	 * flags select and order the families, as they do for {@code InetAddress}.
 	 */
 	@Override
 	public List<String> resolveAddresses(String host) throws IOException {
+		if (Boolean.getBoolean("java.net.preferIPv4Stack")) {
+			return queryRecords(host, "A");
+		}
 		PendingLookup<String> ipv6 = new PendingLookup<>(() -> queryRecords(host, "AAAA"));
 		List<String> addresses = new ArrayList<>();
 		try {
@@ -90,7 +94,7 @@ public final class JndiDns implements DnsLookup {
 			logPartialFailure(host, ipv6.records(), ex);
 		}
 		try {
-			addresses.addAll(ipv6.records());
+			addresses.addAll(Boolean.getBoolean("java.net.preferIPv6Addresses") ? 0 : addresses.size(), ipv6.records());
 		}
 		catch (IOException ex) {
 			logPartialFailure(host, addresses, ex);

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Asks for a name in each search domain, and decides what it means if some questions fail
@@ -24,9 +25,12 @@ public final class NameSearch {
 	 * Docker forwards the name of a container that is not running, and replies SERVFAIL
 	 * if that fails, as it does on an internal network.
 	 */
-	private static final String DOCKER = "127.0.0.11";
+	static final String DOCKER = "127.0.0.11";
 
-	/** Replies SERVFAIL or REFUSED for an unknown name without a domain. */
+	/**
+	 * Replies SERVFAIL or REFUSED for the names that it does not forward: those without a
+	 * domain, and those of multicast DNS.
+	 */
 	private static final String SYSTEMD_RESOLVED = "127.0.0.53";
 
 	private final SearchDomains domains;
@@ -96,13 +100,26 @@ public final class NameSearch {
 	/** Returns whether a candidate whose question has failed cannot be the name meant. */
 	private boolean isHarmless(String candidate, IOException failure) {
 		boolean withoutDomain = dotsOf(candidate) == 0;
+		if (failure instanceof ErrorReplyException && ((withoutDomain && uses(DOCKER))
+				|| (uses(SYSTEMD_RESOLVED) && (withoutDomain || isMulticastName(candidate))))) {
+			return true;
+		}
 		if (this.absent.isEmpty()) {
-			return withoutDomain && failure instanceof ErrorReplyException && (uses(DOCKER) || uses(SYSTEMD_RESOLVED));
+			return false;
 		}
 		// A server refuses the names outside its zones.
 		return withoutDomain || (failure instanceof ErrorReplyException reply && reply.isRefusal())
 				|| (!this.names.contains(candidate) && this.absent.containsAll(this.names)
 						&& isComplete(this.names.getLast()));
+	}
+
+	/** A search domain such as corp.local is forwarded, so its errors are an outage. */
+	private boolean isMulticastName(String name) {
+		return isIn("local", name) && this.domains.domains().stream().noneMatch((domain) -> isIn(domain, name));
+	}
+
+	private static boolean isIn(String domain, String name) {
+		return name.matches("(?i).*\\." + Pattern.quote(domain.replaceFirst("\\.$", "")) + "\\.?");
 	}
 
 	/** Returns whether a name evidently needs no search domain. */

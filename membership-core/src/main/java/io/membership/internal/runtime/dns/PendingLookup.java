@@ -40,6 +40,11 @@ final class PendingLookup<T> {
 		return this.result.isDone() && !this.result.isCompletedExceptionally() && !this.result.join().isEmpty();
 	}
 
+	/** Returns whether a server has replied to this ended lookup, even with an error. */
+	boolean hasReply() {
+		return !this.result.isCompletedExceptionally() || this.result.exceptionNow() instanceof ErrorReplyException;
+	}
+
 	/** Waits for the result. */
 	List<T> records() throws IOException {
 		try {

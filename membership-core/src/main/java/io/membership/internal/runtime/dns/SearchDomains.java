@@ -15,8 +15,10 @@ import java.util.stream.Stream;
  * @param ndots a name with at least this many dots is tried unchanged before the domains
  * are appended
  * @param nameServers the addresses of the system's name servers
+ * @param useTcp whether the system's resolver uses only TCP, which the JDK's client
+ * cannot
  */
-public record SearchDomains(List<String> domains, int ndots, List<String> nameServers) {
+public record SearchDomains(List<String> domains, int ndots, List<String> nameServers, boolean useTcp) {
 
 	public static final Path HOSTS_FILE = Path.of(System.getProperty("jdk.net.hosts.file", "/etc/hosts"));
 
@@ -37,6 +39,7 @@ public record SearchDomains(List<String> domains, int ndots, List<String> nameSe
 	public static SearchDomains parse(String text) {
 		List<String> domains = List.of();
 		int ndots = 1;
+		boolean useTcp = false;
 		List<String> nameServers = new ArrayList<>();
 		for (String line : text.lines().toList()) {
 			List<String> words = List.of(line.replaceFirst("[#;].*", "").strip().split("\\s+", -1));
@@ -46,18 +49,19 @@ public record SearchDomains(List<String> domains, int ndots, List<String> nameSe
 			if (words.get(0).equals("nameserver") && words.size() > 1) {
 				nameServers.add(words.get(1));
 			}
+			useTcp |= words.get(0).equals("options") && words.contains("use-vc");
 			for (String word : words) {
 				if (word.matches("ndots:\\d{1,2}")) {
 					ndots = Integer.parseInt(word.substring("ndots:".length()));
 				}
 			}
 		}
-		return new SearchDomains(domains, ndots, List.copyOf(nameServers));
+		return new SearchDomains(domains, ndots, List.copyOf(nameServers), useTcp);
 	}
 
 	/** Returns the same list for use with other name servers than the system's. */
 	public SearchDomains withoutNameServers() {
-		return new SearchDomains(this.domains, this.ndots, List.of());
+		return new SearchDomains(this.domains, this.ndots, List.of(), false);
 	}
 
 	/** Returns the names to query, in the order of the system's resolver. */

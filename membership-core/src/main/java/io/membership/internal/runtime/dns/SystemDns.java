@@ -18,12 +18,16 @@ import org.jspecify.annotations.Nullable;
  * The name service of this machine. The system's resolver reports a failure like a name
  * that does not exist, and the JVM caches both. So a fresh lookup asks the system's name
  * servers directly, and the resolver only if they have no address, because it may know
- * other sources, such as multicast DNS.
+ * other sources, such as multicast DNS. If they cannot be asked, an unknown name is
+ * inconclusive.
  */
 public final class SystemDns implements HostResolver {
 
 	/** Name servers that take longer would also hold up the system's resolver. */
 	private static final Duration SLOW = Duration.ofMillis(900);
+
+	/** The JVM then uses no name server, so a missing name is no outage. */
+	private static final boolean HOSTS_FILE_ONLY = System.getProperty("jdk.net.hosts.file") != null;
 
 	private final HostResolver system;
 
@@ -52,8 +56,7 @@ public final class SystemDns implements HostResolver {
 	/** A custom runtime or a native image may lack JNDI, or its DNS provider. */
 	private static @Nullable DnsLookup loadClient() {
 		try {
-			return (System.getProperty("jdk.net.hosts.file") == null && JndiDns.isAvailable()) ? new JndiDns(List.of())
-					: null;
+			return JndiDns.isAvailable() ? new JndiDns(List.of()) : null;
 		}
 		catch (LinkageError ex) {
 			return null;
@@ -79,19 +82,57 @@ public final class SystemDns implements HostResolver {
 		if (Addresses.literal(host) != null || host.matches("(?i)(.*\\.)?localhost\\.?")) {
 			return askSystem(host);
 		}
-		if (SearchDomains.isListed(host, this.hostsFile)) {
+		if (HOSTS_FILE_ONLY || SearchDomains.isListed(host, this.hostsFile)) {
 			// The hosts file is case-sensitive with musl.
 			List<String> addresses = askSystem(uncachedSpellingOf(host));
 			return addresses.isEmpty() ? askSystem(host) : addresses;
 		}
 		SearchDomains domains = this.searchDomains.get();
-		DnsLookup direct = domains.nameServers().isEmpty() ? null : this.client.get();
-		return (direct != null) ? askNameServers(host, domains, direct) : askSystem(uncachedSpellingOf(host));
+		PendingLookup<String> search = startSearch(host, domains);
+		return (search != null && !domains.useTcp()) ? preferNameServers(host, search) : preferSystem(host, search);
 	}
 
-	private List<String> askNameServers(String host, SearchDomains domains, DnsLookup direct) throws IOException {
-		PendingLookup<String> search = new PendingLookup<>(
-				() -> new NameSearch(domains, List.of(host)).find(direct::resolveAddresses));
+	@Override
+	public List<InetAddress> askNameServer(String host) {
+		SearchDomains domains = this.searchDomains.get();
+		// A local server, such as systemd-resolved or dnsmasq, serves the hosts file too.
+		boolean fromHostsFile = SearchDomains.isListed(host, this.hostsFile) && domains.nameServers()
+			.stream()
+			.anyMatch((server) -> server.matches("127\\..*|::1") && !server.equals(NameSearch.DOCKER));
+		PendingLookup<String> search = fromHostsFile ? null : startSearch(host, domains);
+		try {
+			return (search != null) ? search.records().stream().map(InetAddress::ofLiteral).toList() : List.of();
+		}
+		catch (IOException ex) {
+			return List.of();
+		}
+	}
+
+	/** Returns {@code null} if the name servers cannot be asked directly. */
+	private @Nullable PendingLookup<String> startSearch(String host, SearchDomains domains) {
+		DnsLookup direct = domains.nameServers().isEmpty() ? null : this.client.get();
+		return (direct != null)
+				? new PendingLookup<>(() -> new NameSearch(domains, List.of(host)).find(direct::resolveAddresses))
+				: null;
+	}
+
+	/**
+	 * Resolves a name where a direct lookup is impossible, or may never be answered
+	 * because only TCP reaches the name servers.
+	 */
+	private List<String> preferSystem(String host, @Nullable PendingLookup<String> search) throws IOException {
+		List<String> addresses = askSystem(uncachedSpellingOf(host));
+		if (!addresses.isEmpty()) {
+			return addresses;
+		}
+		if (search != null && search.endsWithin(SLOW) && search.hasReply()) {
+			return search.records();
+		}
+		throw new InconclusiveLookupException(new IOException(
+				host + " is unknown, or the name server has failed; the system's resolver reports both alike"));
+	}
+
+	private List<String> preferNameServers(String host, PendingLookup<String> search) throws IOException {
 		boolean quick = search.endsWithin(SLOW);
 		search.awaitEnd();
 		if (!search.hasFoundRecords()) {

@@ -6,6 +6,8 @@ import java.util.List;
 
 import io.membership.gossip.FakeNetwork;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static io.membership.gossip.FakeNetwork.ip;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -143,6 +145,32 @@ class AddressPickerTests {
 		this.network.link("lo", 1, "fe80::1", "::1");
 		assertThat(pick(ANY6).address()).isEqualTo(ip("::1"));
 		assertThat(pick(ANY4).address()).isEqualTo(ip("127.0.0.1"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, 10.20.30.1", "true, fd00::1" })
+	void thePreferredFamilyComesFirstInEachStep(boolean prefersIpv6, String expected) {
+		this.network.prefersIpv6 = prefersIpv6;
+		this.network.link("eth0", 2, "10.20.30.1", "fd00::1");
+		assertThat(pick(ANY6).address()).isEqualTo(ip(expected));
+		this.network.defaultRoute("10.20.30.1").route("2001:db8::1", "fd00::1");
+		assertThat(pick(ANY6)).isEqualTo(new AddressPicker.Choice(ip(expected), "eth0, the default route"));
+		this.network.route("10.20.30.9", "10.20.30.1").route("fd00::9", "fd00::1");
+		assertThat(pick(ANY6, "10.20.30.9", "fd00::9").address()).isEqualTo(ip(expected));
+	}
+
+	@Test
+	void aPreferenceForIpv6YieldsToIpv4SeedsAnIpv4SocketAndThePodsAddress() {
+		this.network.prefersIpv6 = true;
+		this.network.link("eth0", 2, "10.20.30.1", "fd00::1")
+			.route("2001:db8::1", "fd00::1")
+			.route("fd00::1", "fd00::1")
+			.route("fd00::9", "fd00::1")
+			.route("10.20.30.9", "10.20.30.1");
+		assertThat(pick(ANY6, "fd00::1", "10.20.30.9").address()).isEqualTo(ip("10.20.30.1"));
+		assertThat(pick(ANY4, "fd00::9").address()).isEqualTo(ip("10.20.30.1"));
+		this.network.podIp = "10.20.30.1";
+		assertThat(pick(ANY6, "fd00::9").address()).isEqualTo(ip("10.20.30.1"));
 	}
 
 	private AddressPicker.Choice pick(String bound, String... seeds) {

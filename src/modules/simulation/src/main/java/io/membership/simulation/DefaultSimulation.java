@@ -275,7 +275,12 @@ final class DefaultSimulation implements InternalSimulation {
 
 		@Override
 		public InetAddress[] resolveFresh(String host) throws IOException {
-			return this.fresh.resolve(host);
+			return this.fresh.resolveFresh(host);
+		}
+
+		@Override
+		public List<InetAddress> askNameServer(String host) {
+			return this.fresh.askNameServer(host);
 		}
 
 	}
