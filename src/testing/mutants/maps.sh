@@ -28,3 +28,31 @@ mutant 'a wildcard hides a map from its listener' MapListenerTests#eachListenerH
   MapEvents.java '= withoutWildcards(valueType)' '= valueType'
 mutant 'an inherited listener hears every map' MapListenerTests#eachListenerHearsExactlyTheMapsOfItsValueType \
   MapListenerFactory.java '(method, 0, type)' '(method, 0)'
+mutant 'a flush waits for a stalled third member' MapFlushTests#aStalledThirdMemberDoesNotHoldUpAFlush \
+  Channel.java 'merged ? CompletableFuture.completedFuture(null) :' 'false ? CompletableFuture.completedFuture(null) :'
+mutant 'each flush waits until a member stalls again' MapFlushTests#aMemberThatHasStalledLongAgoAddsNoDelay \
+  ChangeSender.java 'topic().flushResponsive(' 'topic().flush('
+mutant 'a flush skips a slow member' MapFlushTests#aFlushWaitsForASlowMemberThatMakesProgress \
+  SendStream.java 'this::firstSegmentNeededByResponsivePeers' '() -> Long.MAX_VALUE'
+mutant 'a flush needs neither a merge nor acknowledgments' HoldersTests#aFlushThatNoHolderHasMergedFailsIfALiveMemberNeverAcknowledges \
+  Channel.java 'merged ? CompletableFuture.completedFuture(null) :' 'true ? CompletableFuture.completedFuture(null) :'
+mutant 'a flush waits for the fetch of a newcomer' MapFlushTests#aNewcomerOnlyHasToAcknowledgeTheWrites \
+  Handover.java 'onFetcherHasChanges(reply);' ''
+mutant 'a newcomer confirms a deferred write' MapFlushTests#aDeferredWriteWaitsForTheFetch \
+  Handover.java '&& !hasDeferredChanges()' ''
+mutant 'a newcomer confirms a write that preceded it' MapFlushTests#aWriteFromBeforeTheNewcomerOpenedTheMapWaitsForTheFetch \
+  Handover.java '>= this.changeCount - this.latestConfirmedChange' '> 0'
+mutant 'a newcomer confirms a write that it has dropped' MapFlushTests#aWriteThatTheNewcomerHasDroppedWaitsForTheFetch \
+  Responder.java 'this.changesReceivedByMember.remove(member);' ''
+mutant 'a newcomer confirms a write that it has not received' MapFlushTests#aWriteThatTheNewcomerHasNotAcknowledgedWaitsForTheFetch \
+  Handover.java 'this.acknowledgedExchanges.containsKey(reply.exchange())' 'true'
+mutant 'a newcomer stands in for a silent holder' MapFlushTests#aNewcomerReplacesASilentHolderOnlyAfterItsFetch \
+  Handover.java 'this.search.awaitsOnly(this.fetchersWithChanges)' 'true'
+mutant 'a newcomer stands in for a failed holder' MapFlushTests#aNewcomerReplacesASilentHolderOnlyAfterItsFetch \
+  Handover.java '&& this.context.holders().unreachable().isEmpty()' ''
+mutant 'a leave does not wait for the fetch of a newcomer' MapFlushTests#aLeaveWaitsForTheFetch \
+  Handover.java 'else if (!this.leaving &&' 'else if ('
+mutant 'a flush of equal copies sends a digest' MapFlushTests#theFlushOfAQuietMapCostsAtMostTwoKilobytes \
+  Responder.java 'Arrays.equals(hash, request.hash())' 'false'
+mutant 'a flush takes different copies for equal' MapFlushTests#aHolderWithoutUdpConfirmsAFlushOverTcp \
+  Responder.java 'Arrays.equals(hash, request.hash())' 'true'

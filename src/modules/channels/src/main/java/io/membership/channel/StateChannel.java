@@ -48,11 +48,15 @@ public interface StateChannel extends AutoCloseable {
 	void broadcast(byte[] change);
 
 	/**
-	 * Waits until the changes broadcast so far would survive a crash of this member: all
-	 * present members have acknowledged them, and another member with a complete copy has
-	 * merged them, unless no other member holds the state. A member that does not respond
-	 * delays the result until it is declared failed. It then still counts as a holder for
-	 * five minutes, unless it has left or its process is known to have exited.
+	 * Waits until the changes broadcast so far would survive a crash of this member:
+	 * another member with a complete copy has merged them, unless no other member holds
+	 * the state. It also waits for the acknowledgments of the other members, but only
+	 * while they make progress, so a member that has stalled may still lack the changes.
+	 * <p>
+	 * If no other member has the state yet, all present members must acknowledge the
+	 * changes. One that is still fetching must also finish its fetch if it has missed any
+	 * of them. A holder that is declared failed still counts for five minutes, unless it
+	 * has left or its process is known to have exited.
 	 * <p>
 	 * The confirmation is an exchange of the states, so flush batches rather than single
 	 * changes if the state has no {@linkplain ReplicatedState#digest() digest}. A member
@@ -61,8 +65,8 @@ public interface StateChannel extends AutoCloseable {
 	 * @return completes off the event loop; fails if this member is not running, cannot
 	 * fetch the state, or shuts down first, or if another holder exists but none has
 	 * confirmed the changes within {@code membership.leave.timeout} of the last
-	 * acknowledgment or confirmed page of a map, or if a present member acknowledges
-	 * nothing for over a minute
+	 * acknowledgment or confirmed page of a map, or if no holder has merged them and a
+	 * present member acknowledges nothing for over a minute
 	 */
 	CompletableFuture<@Nullable Void> flush();
 

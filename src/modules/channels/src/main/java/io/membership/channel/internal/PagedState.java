@@ -23,6 +23,7 @@ public interface PagedState extends ReplicatedState {
 
 	/**
 	 * Returns a digest for which {@link #difference} skips all that precedes the cursor.
+	 * A digest that already has a cursor keeps it.
 	 * @param digest untrusted bytes
 	 */
 	byte[] withCursor(byte[] digest, int cursor);

@@ -189,6 +189,11 @@ final class CatchUp {
 		return this.state == State.CURRENT;
 	}
 
+	/** Returns whether this member is asking for the state, and has not failed yet. */
+	boolean isFetching() {
+		return this.state == State.FETCHING;
+	}
+
 	/** Returns whether no entry is missing for lack of room. Any thread. */
 	boolean isComplete() {
 		return this.context.stateCalls().overflowCount() == this.repairedOverflows;

@@ -175,12 +175,20 @@ final class ChangeSender {
 		return acknowledged;
 	}
 
+	/** Like {@link #whenAcknowledged}, but only waits while they make progress. */
+	CompletableFuture<@Nullable Void> whenAcknowledgedOrStalled(Duration period) {
+		CompletableFuture<@Nullable Void> acknowledged = new CompletableFuture<>();
+		this.resyncSent.thenRun(() -> topic().flushResponsive(() -> acknowledged.complete(null)));
+		return whenDoneOrStalled(acknowledged, period);
+	}
+
 	/**
 	 * Completes with an acknowledgment, or when a period has passed without progress,
 	 * which is at most two periods after the last one.
 	 */
-	CompletableFuture<?> whenDoneOrStalled(CompletableFuture<?> acknowledged, Duration period) {
-		CompletableFuture<?> ended = acknowledged.copy();
+	CompletableFuture<@Nullable Void> whenDoneOrStalled(CompletableFuture<@Nullable Void> acknowledged,
+			Duration period) {
+		CompletableFuture<@Nullable Void> ended = acknowledged.copy();
 		completeIfStalled(ended, period);
 		return ended;
 	}

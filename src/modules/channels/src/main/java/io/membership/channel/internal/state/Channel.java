@@ -82,7 +82,7 @@ final class Channel implements Topic.Listener, ChangeSender.Listener, StateTrans
 		this.sender = new MessageSender(this.context, transport, this::onMessageEnded);
 		this.transfer = new StateTransfer(this.context, this.sender, this);
 		this.catchUp = new CatchUp(this.context, this.transfer, this);
-		this.handover = new Handover(this.context, this.transfer);
+		this.handover = new Handover(this.context, this.transfer, this.changes);
 		this.repair = new Repair(this.context, this.transfer, this.catchUp);
 		this.responder = new Responder(this.context, this.transfer, this.catchUp);
 		this.onClose = onClose;
@@ -147,27 +147,28 @@ final class Channel implements Topic.Listener, ChangeSender.Listener, StateTrans
 
 	/**
 	 * The handover is cheap once the topic has delivered the changes, so it goes first
-	 * only if the topic cannot deliver them.
+	 * only if the topic cannot deliver them. Once a holder has merged them, a receiver
+	 * that has stalled no longer matters.
 	 */
 	private CompletableFuture<?> flushChanges(Duration timeout) {
-		if (this.handover.hasDeferredChanges()) {
-			return this.handover.start(timeout).thenCompose((_) -> failIfStalled(this.changes.whenAcknowledged()));
-		}
-		CompletableFuture<?> acknowledged = this.changes.whenAcknowledged();
-		if (!this.audience.confirmsFlush() || !this.handover.hasUnconfirmedChanges()) {
-			return failIfStalled(acknowledged);
+		boolean deferred = this.handover.hasDeferredChanges();
+		if (!this.audience.confirmsFlush()) {
+			return deferred ? this.handover.start(timeout).thenCompose((_) -> this.changes.whenAcknowledged())
+					: this.changes.whenAcknowledged();
 		}
 		Duration period = timeout.dividedBy(STALL_DIVISOR);
-		return this.changes.whenDoneOrStalled(acknowledged, period)
+		if (deferred || !this.handover.hasUnconfirmedChanges()) {
+			return (deferred ? this.handover.start(timeout) : this.handover.latestResult())
+				.thenCompose((merged) -> merged ? this.changes.whenAcknowledgedOrStalled(period) : awaitAllReceivers());
+		}
+		return this.changes.whenAcknowledgedOrStalled(period)
 			.thenCompose((_) -> this.handover.start(timeout.minus(period.multipliedBy(2))))
-			.thenCompose((_) -> failIfStalled(acknowledged));
+			.thenCompose((merged) -> merged ? CompletableFuture.completedFuture(null) : awaitAllReceivers());
 	}
 
 	/** A member that only TCP reaches stays alive, and never acknowledges. */
-	private CompletableFuture<?> failIfStalled(CompletableFuture<?> acknowledged) {
-		if (!this.audience.confirmsFlush()) {
-			return acknowledged;
-		}
+	private CompletableFuture<@Nullable Void> awaitAllReceivers() {
+		CompletableFuture<@Nullable Void> acknowledged = this.changes.whenAcknowledged();
 		return this.changes.whenDoneOrStalled(acknowledged, MAX_STALL)
 			.thenCompose((_) -> acknowledged.isDone() ? acknowledged
 					: CompletableFuture
@@ -261,6 +262,7 @@ final class Channel implements Topic.Listener, ChangeSender.Listener, StateTrans
 		else if (this.context.holders().get(member.name()) == null) {
 			this.catchUp.onMemberGone(member.name());
 			this.handover.onMemberGone(member.name());
+			this.responder.onChangeMissed(member.name());
 		}
 		this.context.stateCalls().onMemberChanged(member, known);
 	}
@@ -316,8 +318,12 @@ final class Channel implements Topic.Listener, ChangeSender.Listener, StateTrans
 		else if (message.length == 0 || message[0] != ChangeSender.TYPE_CHANGE) {
 			metrics.increment(Counter.REFUSED);
 		}
-		else if (!this.sender.refuseIfOversized(message.length - 1)) {
+		else if (this.sender.refuseIfOversized(message.length - 1)) {
+			this.responder.onChangeMissed(from);
+		}
+		else {
 			metrics.increment(Counter.CHANGES_RECEIVED);
+			this.responder.onChangeReceived(from);
 			this.catchUp.onChannelUsed();
 			// A change can arrive before gossip has delivered its sender's channels tag.
 			// The state may reject a change from a member that it does not know yet, so
@@ -325,12 +331,13 @@ final class Channel implements Topic.Listener, ChangeSender.Listener, StateTrans
 			this.repair.deferExchangeIfAbsent(from);
 			byte[] change = Arrays.copyOfRange(message, 1, message.length);
 			this.context.stateCalls()
-				.call(change.length, (replica) -> replica.merge(change), () -> this.repair.exchangeSoon(from));
+				.call(change.length, (replica) -> replica.merge(change), () -> onMessagesLost(from, 1));
 		}
 	}
 
 	@Override
 	public void onMessagesLost(String from, long count) {
+		this.responder.onChangeMissed(from);
 		this.repair.exchangeSoon(from);
 	}
 

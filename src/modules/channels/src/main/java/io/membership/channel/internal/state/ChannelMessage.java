@@ -111,11 +111,17 @@ sealed interface ChannelMessage {
 	 * byte
 	 * @param previous the exchange whose page a handover continues after, or
 	 * {@link #NO_PREVIOUS}; sent as an optional number after that byte
+	 * @param hash hash of the sender's digest, or empty; sent last. If the receiver's is
+	 * equal, it answers with a digest that asks for no page
 	 */
-	record Request(String channel, String sender, long exchange, boolean hasCopy,
-			long previous) implements ChannelMessage {
+	record Request(String channel, String sender, long exchange, boolean hasCopy, long previous,
+			byte[] hash) implements ChannelMessage {
 
 		static final long NO_PREVIOUS = 0;
+
+		Request(String channel, String sender, long exchange, boolean hasCopy, long previous) {
+			this(channel, sender, exchange, hasCopy, previous, new byte[0]);
+		}
 
 	}
 
@@ -126,10 +132,13 @@ sealed interface ChannelMessage {
 	 * @param channel name of the channel
 	 * @param sender name of the sender
 	 * @param exchange number of the exchange
-	 * @param open whether the sender has opened the channel; sent as an optional last
-	 * byte
+	 * @param open whether the sender has opened the channel; sent as an optional byte
+	 * @param changesReceived if the sender is fetching the state, how many of the
+	 * receiver's changes it has accepted since it last missed one, and otherwise 0; sent
+	 * as an optional number after that byte
 	 */
-	record Unavailable(String channel, String sender, long exchange, boolean open) implements ChannelMessage {
+	record Unavailable(String channel, String sender, long exchange, boolean open,
+			long changesReceived) implements ChannelMessage {
 	}
 
 	/** Encodes a message without copying its digest or difference. */
@@ -140,10 +149,13 @@ sealed interface ChannelMessage {
 			case Difference difference ->
 				join(header(3, difference).u8(difference.last() ? 1 : 0).bytes(difference.digest()),
 						difference.difference());
-			case Request request ->
-				join(header(4, request), (request.previous() == Request.NO_PREVIOUS) ? optionalFlag(request.hasCopy())
-						: new ByteWriter().u8(1).varint(request.previous()).toByteArray());
-			case Unavailable unavailable -> join(header(5, unavailable), optionalFlag(unavailable.open()));
+			case Request request -> join(header(4, request),
+					(request.previous() == Request.NO_PREVIOUS && request.hash().length == 0)
+							? optionalFlag(request.hasCopy())
+							: new ByteWriter().u8(1).varint(request.previous()).raw(request.hash()).toByteArray());
+			case Unavailable unavailable ->
+				join(header(5, unavailable), (unavailable.changesReceived() == 0) ? optionalFlag(unavailable.open())
+						: new ByteWriter().u8(1).varint(unavailable.changesReceived()).toByteArray());
 		};
 	}
 
@@ -177,8 +189,9 @@ sealed interface ChannelMessage {
 			case 3 -> new Difference(channel, in.text(MAX_NAME_BYTES), in.varint(), in.u8() == 1,
 					in.bytes(Integer.MAX_VALUE - 8), in.readRemaining());
 			case 4 -> new Request(channel, in.text(MAX_NAME_BYTES), in.varint(), !in.isAtEnd() && in.u8() == 1,
-					in.isAtEnd() ? Request.NO_PREVIOUS : in.varint());
-			case 5 -> new Unavailable(channel, in.text(MAX_NAME_BYTES), in.varint(), in.readRemaining().length > 0);
+					in.isAtEnd() ? Request.NO_PREVIOUS : in.varint(), in.readRemaining());
+			case 5 -> new Unavailable(channel, in.text(MAX_NAME_BYTES), in.varint(), !in.isAtEnd() && in.u8() == 1,
+					in.isAtEnd() ? 0 : in.varint());
 			default -> throw WireException.unknownType("channel message of kind " + kind);
 		};
 	}

@@ -2,9 +2,11 @@ package io.membership.channel.internal.state;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
@@ -46,6 +48,8 @@ final class Handover {
 
 	private final StateTransfer transfer;
 
+	private final ChangeSender changes;
+
 	private final PeerSearch search;
 
 	private final Map<String, Long> requestedAtNanosByMember = new LruMap<>(MAX_REMEMBERED);
@@ -61,6 +65,15 @@ final class Handover {
 
 	/** The members that have yet to answer a request for the current page. */
 	private final Map<String, Long> askedAtNanosByMember = new LruMap<>(MAX_REMEMBERED);
+
+	/** The exchanges that began after all had acknowledged the changes of this round. */
+	private final Map<Long, Boolean> acknowledgedExchanges = new LruMap<>(MAX_REMEMBERED);
+
+	/** The members that are still fetching, but have received all of those changes. */
+	private final Set<String> fetchersWithChanges = new HashSet<>();
+
+	/** Those acknowledgments, once a member that is still fetching makes them matter. */
+	private @Nullable CompletableFuture<?> acknowledged;
 
 	/** A holder that has had no room for the state in this round. */
 	private @Nullable String incompleteHolder;
@@ -86,9 +99,12 @@ final class Handover {
 
 	private long latestConfirmedChange;
 
-	Handover(ChannelContext context, StateTransfer transfer) {
+	private boolean latestRoundMerged;
+
+	Handover(ChannelContext context, StateTransfer transfer, ChangeSender changes) {
 		this.context = context;
 		this.transfer = transfer;
+		this.changes = changes;
 		this.search = new PeerSearch(context, this::candidates, this::sendRequest, () -> true, this::onAllDeclined);
 	}
 
@@ -126,14 +142,19 @@ final class Handover {
 		return this.latestConfirmedChange < this.latestDeferredChange;
 	}
 
+	/** Returns the result of the latest handover that has succeeded. */
+	CompletableFuture<Boolean> latestResult() {
+		return CompletableFuture.completedFuture(this.latestRoundMerged);
+	}
+
 	void onLeave() {
 		this.leaving = true;
 	}
 
 	/**
 	 * Hands the local copy over.
-	 * @return completes with {@code false} if no other holder exists, and fails if none
-	 * of those that exist has merged the copy in time
+	 * @return completes with {@code false} if no other member has the state yet, and
+	 * fails if none of the holders has merged the copy in time
 	 */
 	CompletableFuture<Boolean> start(Duration timeout) {
 		if (this.context.isClosed()) {
@@ -186,6 +207,29 @@ final class Handover {
 		if (requestedAt == null || this.context.runtime().nanoTime() - requestedAt > FETCHING_WINDOW_NANOS) {
 			this.search.onDeclined(reply.exchange(), reply.sender());
 		}
+		else if (!this.leaving && !hasDeferredChanges() && this.search.owns(reply.exchange(), reply.sender())
+				&& reply.changesReceived() >= this.changeCount - this.latestConfirmedChange) {
+			onFetcherHasChanges(reply);
+		}
+	}
+
+	/**
+	 * A flush does not wait for a fetch if the topic has delivered every unconfirmed
+	 * change to that member. An acknowledgment alone does not show that, because a member
+	 * also acknowledges what it discards. The member stays a candidate, because it may
+	 * finish its fetch before another holder responds.
+	 */
+	private void onFetcherHasChanges(Unavailable reply) {
+		if (this.acknowledged == null) {
+			this.acknowledged = this.changes.whenAcknowledged();
+		}
+		if (this.acknowledgedExchanges.containsKey(reply.exchange())) {
+			this.fetchersWithChanges.add(reply.sender());
+			if (this.search.awaitsOnly(this.fetchersWithChanges) && this.incompleteHolder == null
+					&& this.context.holders().unreachable().isEmpty()) {
+				endRound(false);
+			}
+		}
 	}
 
 	/**
@@ -200,8 +244,16 @@ final class Handover {
 			this.askedAtNanosByMember.put(peer.name(), now);
 			int cursor = this.search.takeCursor(peer.name());
 			this.cursorsByExchange.put(exchange, cursor);
-			this.transfer.request(peer, exchange, true,
-					(cursor != PagedState.START) ? this.confirmedExchange : Request.NO_PREVIOUS);
+			if (this.acknowledged != null && this.acknowledged.isDone()) {
+				this.acknowledgedExchanges.put(exchange, true);
+			}
+			if (cursor == PagedState.START && this.context.stateCalls().isPaged() && !this.leaving) {
+				this.transfer.requestWithHash(peer, exchange);
+			}
+			else {
+				this.transfer.request(peer, exchange, true,
+						(cursor != PagedState.START) ? this.confirmedExchange : Request.NO_PREVIOUS);
+			}
 		}
 	}
 
@@ -299,6 +351,7 @@ final class Handover {
 
 	private void endRound(boolean merged) {
 		this.latestConfirmedChange = this.latestChangeOfRound;
+		this.latestRoundMerged = merged;
 		takeWaiting().forEach((result) -> result.complete(merged));
 	}
 
@@ -325,6 +378,9 @@ final class Handover {
 		this.search.finish();
 		this.cursorsByExchange.clear();
 		this.askedAtNanosByMember.clear();
+		this.acknowledgedExchanges.clear();
+		this.fetchersWithChanges.clear();
+		this.acknowledged = null;
 		this.incompleteHolder = null;
 		this.furthestCursor = PagedState.START;
 		if (!this.queued.isEmpty()) {

@@ -150,7 +150,7 @@ final class OpenChannels implements ExtensionHandler, TopicNetwork {
 		if (sender != null) {
 			this.transport.send(request.sender(), sender,
 					ChannelMessage
-						.encode(new Unavailable(request.channel(), this.localName, request.exchange(), false)),
+						.encode(new Unavailable(request.channel(), this.localName, request.exchange(), false, 0)),
 					request instanceof Request, (_) -> {
 					});
 		}

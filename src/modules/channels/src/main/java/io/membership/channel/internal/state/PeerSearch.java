@@ -254,6 +254,15 @@ final class PeerSearch {
 		return peersToAsk().stream().limit(3).map(ClusterMember::name).toList();
 	}
 
+	/** Returns whether the search would end if these members declined. */
+	boolean awaitsOnly(Set<String> members) {
+		return this.candidates.get()
+			.stream()
+			.filter(this::isAwaited)
+			.map(ClusterMember::name)
+			.allMatch(members::contains);
+	}
+
 	private void retryAfter(long delayNanos) {
 		this.timer.cancel();
 		this.timer = this.runtime.schedule(delayNanos, this::retry);

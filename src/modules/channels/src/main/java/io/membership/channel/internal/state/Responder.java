@@ -5,6 +5,7 @@ import java.util.Map;
 
 import io.membership.ClusterMember;
 import io.membership.channel.ReplicatedState;
+import io.membership.channel.internal.PagedState;
 import io.membership.channel.internal.state.CatchUp.Answer;
 import io.membership.channel.internal.state.ChannelMessage.Difference;
 import io.membership.channel.internal.state.ChannelMessage.Digest;
@@ -42,6 +43,9 @@ final class Responder {
 	/** The latest exchanges after which a handover may continue with its next page. */
 	private final Map<Long, Boolean> merged = new LruMap<>(MAX_REMEMBERED);
 
+	/** Until the state has arrived, the length of each member's latest run of changes. */
+	private final Map<String, Long> changesReceivedByMember = new LruMap<>(MAX_REMEMBERED);
+
 	private boolean leaving;
 
 	Responder(ChannelContext context, StateTransfer transfer, CatchUp catchUp) {
@@ -53,6 +57,16 @@ final class Responder {
 
 	void onLeave() {
 		this.leaving = true;
+	}
+
+	void onChangeReceived(String member) {
+		if (!this.catchUp.hasState()) {
+			this.changesReceivedByMember.merge(member, 1L, Long::sum);
+		}
+	}
+
+	void onChangeMissed(String member) {
+		this.changesReceivedByMember.remove(member);
 	}
 
 	void removeExpired() {
@@ -67,8 +81,10 @@ final class Responder {
 		}
 		Answer answer = this.catchUp.answer(request.hasCopy(), this.context.holders().isOlderThanSelf(peer));
 		if (answer == Answer.DECLINE) {
+			long received = (this.catchUp.isFetching() && this.catchUp.isComplete() && !this.leaving)
+					? this.changesReceivedByMember.getOrDefault(peer.name(), 0L) : 0;
 			this.transfer.send(peer,
-					new Unavailable(this.context.name(), this.context.localName(), request.exchange(), true),
+					new Unavailable(this.context.name(), this.context.localName(), request.exchange(), true, received),
 					Route.REQUESTED);
 		}
 		else if (answer == Answer.SERVE && this.answered.tryAdd(request.exchange(), peer.name(), true,
@@ -76,6 +92,18 @@ final class Responder {
 			if (!request.hasCopy()) {
 				this.catchUp.onServed();
 			}
+			serve(peer, request);
+		}
+	}
+
+	private void serve(ClusterMember peer, Request request) {
+		StateCalls stateCalls = this.context.stateCalls();
+		if (request.hash().length > 0 && stateCalls.isPaged()) {
+			this.transfer.computeDigestAndHash((digest, hash) -> sendDigest(peer, request.exchange(),
+					Arrays.equals(hash, request.hash()) ? stateCalls.withCursor(digest, PagedState.END) : digest,
+					Route.REQUESTED));
+		}
+		else {
 			// Compute no hash, which can take a snapshot for each repeated request.
 			this.transfer.computeDigest((digest) -> sendDigest(peer, request.exchange(), digest, Route.REQUESTED));
 		}

@@ -92,6 +92,13 @@ final class StateTransfer {
 				Route.REQUESTED);
 	}
 
+	/** Like {@link #request}, but equal copies of a paged state exchange no digests. */
+	void requestWithHash(ClusterMember peer, long exchange) {
+		computeDigestAndHash((_, hash) -> send(peer,
+				new Request(this.context.name(), this.context.localName(), exchange, true, Request.NO_PREVIOUS, hash),
+				Route.REQUESTED));
+	}
+
 	/**
 	 * Answers the digest of a peer with what it lacks.
 	 * @param sendFrom the cursor of the page to send

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 
 import io.membership.MemberStatus;
 import io.membership.channel.internal.topic.TopicPacket.Position;
@@ -115,15 +116,24 @@ final class LocalTopic implements Topic {
 
 	@Override
 	public void flush(Runnable acknowledged) {
+		flush(SendStream::whenAcknowledgedByAll, acknowledged);
+	}
+
+	@Override
+	public void flushResponsive(Runnable acknowledged) {
+		flush(SendStream::whenAcknowledgedByResponsivePeers, acknowledged);
+	}
+
+	private void flush(BiConsumer<SendStream, Runnable> addWaiter, Runnable acknowledged) {
 		SendStream sending = this.stream;
 		if (sending == null) {
 			acknowledged.run();
 		}
 		else if (this.queue.isEmpty()) {
-			sending.whenAcknowledgedByAll(acknowledged);
+			addWaiter.accept(sending, acknowledged);
 		}
 		else {
-			this.queue.addCallbackToLastMessage(() -> sending.whenAcknowledgedByAll(acknowledged));
+			this.queue.addCallbackToLastMessage(() -> addWaiter.accept(sending, acknowledged));
 		}
 	}
 

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 import io.membership.channel.internal.topic.TopicPacket.Position;
@@ -56,6 +57,8 @@ final class SendStream {
 	private final Set<SendWindow> readyWindows = new LinkedHashSet<>();
 
 	private final Deque<Waiter> ackWaiters = new ArrayDeque<>();
+
+	private final Deque<Waiter> responsiveAckWaiters = new ArrayDeque<>();
 
 	/** The active window that is furthest behind; {@code null} if not yet determined. */
 	private @Nullable SendWindow slowestWindow;
@@ -200,8 +203,14 @@ final class SendStream {
 		scheduleTransmit();
 	}
 
+	/** Like {@link #whenAcknowledgedByAll}, but ignores stalled receivers. */
+	void whenAcknowledgedByResponsivePeers(Runnable callback) {
+		this.responsiveAckWaiters.add(new Waiter(this.buffer.end().segment(), callback));
+		scheduleTransmit();
+	}
+
 	boolean hasWaiters() {
-		return !this.ackWaiters.isEmpty();
+		return !this.ackWaiters.isEmpty() || !this.responsiveAckWaiters.isEmpty();
 	}
 
 	void receive(Peer from, Status status) {
@@ -291,8 +300,13 @@ final class SendStream {
 		else if (idle && this.endAnnouncedToWatchers < end) {
 			this.alarm.fireNoLaterThan(due);
 		}
-		while (hasWaiters() && this.ackWaiters.getFirst().segment() <= firstUnacknowledgedSegment()) {
-			this.ackWaiters.remove().callback().run();
+		notifyWaiters(this.ackWaiters, this::firstUnacknowledgedSegment);
+		notifyWaiters(this.responsiveAckWaiters, this::firstSegmentNeededByResponsivePeers);
+	}
+
+	private static void notifyWaiters(Deque<Waiter> waiters, LongSupplier firstNeededSegment) {
+		while (!waiters.isEmpty() && waiters.getFirst().segment() <= firstNeededSegment.getAsLong()) {
+			waiters.remove().callback().run();
 		}
 	}
 

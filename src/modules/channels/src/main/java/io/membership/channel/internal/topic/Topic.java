@@ -42,6 +42,9 @@ public interface Topic {
 	 */
 	void flush(Runnable acknowledged);
 
+	/** Like {@link #flush}, but skips members that have made no progress for seconds. */
+	void flushResponsive(Runnable acknowledged);
+
 	/**
 	 * Returns whether all present members have acknowledged all messages. Unlike
 	 * {@link #flush}, this causes no traffic.

@@ -26,6 +26,10 @@ class ChannelVectorTests {
 								HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f"))),
 				arguments("channel-digest", new ChannelMessage.Digest("words", "a", 300, digest)),
 				arguments("channel-request", new ChannelMessage.Request("words", "a", 300, true, 299)),
+				arguments("channel-request-with-hash",
+						new ChannelMessage.Request("words", "a", 300, true, 0,
+								HexFormat.of().parseHex("000102030405060708090a0b0c0d0e0f"))),
+				arguments("channel-unavailable", new ChannelMessage.Unavailable("words", "a", 300, true, 299)),
 				arguments("channel-difference", new ChannelMessage.Difference("words", "a", 300, false, digest,
 						"state".getBytes(StandardCharsets.UTF_8))));
 	}

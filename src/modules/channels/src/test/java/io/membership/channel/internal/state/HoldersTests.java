@@ -154,8 +154,12 @@ class HoldersTests {
 	}
 
 	@Test
-	void aFlushFailsIfALiveMemberNeverAcknowledges() {
-		this.network.inbound(holder("other").member.address(), LinkConditions.GOOD.withPacketsBlocked());
+	void aFlushThatNoHolderHasMergedFailsIfALiveMemberNeverAcknowledges() {
+		SimulatedMember other = this.world.start("other");
+		Channels.of(other.cluster());
+		this.world.await(other.join(this.writer.member));
+		this.world.advance(Duration.ofSeconds(10));
+		this.network.inbound(other.address(), LinkConditions.GOOD.withPacketsBlocked());
 		CompletableFuture<?> flushed = writeAndFlush();
 		this.world.advance(MINUTE.multipliedBy(2));
 		assertThat(this.writer.member.statusOf("other")).isEqualTo(MemberStatus.ALIVE);
