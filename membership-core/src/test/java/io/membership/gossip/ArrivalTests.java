@@ -26,6 +26,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
+import io.membership.testing.RecordedLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,58 @@ class ArrivalTests {
 		SimulatedMember member = start("new", holder().address());
 		advance(0.5);
 		assertFoundWithState(member);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "orders, true", "billing, false" })
+	void onlyAnAdmissionByTheOwnApplicationEndsTheWaitForASilentSeed(String application, boolean ends) {
+		SimulatedMember old = start("old", (config) -> config, Delegates.none());
+		InternalMemberlist.of(old.memberlist()).setApplicationName(application);
+		SimulatedMember member = start("new", seeds(silentAddress(), old.address()), Delegates.none());
+		InternalMemberlist.of(member.memberlist()).setApplicationName("orders");
+		CompletableFuture<?> startup = startup(member);
+		advance(0.1);
+		assertThat(startup.isDone()).isEqualTo(ends);
+		advance(1.5);
+		assertThat(startup).isCompleted();
+	}
+
+	@Test
+	void aDelegateStillGetsTheStateOfASlowSeedBeforeTheStartupContinues() {
+		SimulatedMember slow = start("slow", (config) -> config, storing("slow", "late"));
+		slow.pause(Duration.ofSeconds(3));
+		CompletableFuture<Set<String>> keys = startup(start("new", holder().address(), slow.address()))
+			.thenApply((_) -> Set.copyOf(this.stores.get("new").keys));
+		assertThat(this.cluster.await(keys)).contains("key", "late");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "paused, accepts connections", "without state, closes the connection", "without TCP, not by TCP",
+			"source, the database is down" })
+	void aStartThatWaitsBeyondTheGraceLogsWhyOnce(String fault, String reason) {
+		SimulatedMember old = holder();
+		start("new", (config) -> config.withSeeds((seeds) -> seeds.withProvider(() -> {
+			if (fault.equals("source")) {
+				throw new IOException("the database is down");
+			}
+			return List.of(old.joinAddress());
+		})), storing("new"));
+		switch (fault) {
+			case "paused" -> old.pause(Duration.ofMinutes(2));
+			case "without state" -> this.stores.get("old").broken = true;
+			case "without TCP" ->
+				this.cluster.simulation().network().inbound(old.address(), LinkConditions.GOOD.withStreamsBlocked());
+			default -> assertThat(fault).isEqualTo("source");
+		}
+		assertThat(waitsLoggedWithin(9.9)).isEmpty();
+		assertThat(waitsLoggedWithin(45)).singleElement().asString().contains(reason);
+	}
+
+	@Test
+	void aStartThatEndsWithTheGraceLogsNoWait() {
+		start("first", silentAddress());
+		start("admitted", holder().address());
+		assertThat(waitsLoggedWithin(70)).isEmpty();
 	}
 
 	@Test
@@ -421,6 +474,19 @@ class ArrivalTests {
 
 	private InetSocketAddress unusedAddress() {
 		return this.cluster.simulation().nextAddress();
+	}
+
+	private InetSocketAddress silentAddress() {
+		InetSocketAddress address = unusedAddress();
+		this.cluster.simulation().network().silent(address, true);
+		return address;
+	}
+
+	private List<String> waitsLoggedWithin(double seconds) {
+		try (RecordedLog log = new RecordedLog("io.membership.gossip")) {
+			advance(seconds);
+			return log.messages().stream().filter((line) -> line.contains("is still looking for its cluster")).toList();
+		}
 	}
 
 	private SimulatedMember holder() {

@@ -12,16 +12,16 @@ public interface ArrivalSteps {
 
 	/**
 	 * Completes when an application that holds no state can start: the seeds have been
-	 * tried once, and the delegates have handled the states that have arrived. If a
-	 * delegate merges state, it includes {@link #whenDecided()}. Otherwise, no peer can
-	 * make it fail.
+	 * tried once or the cluster is found, and the delegates have handled the states that
+	 * have arrived. If a delegate merges state, it includes {@link #whenDecided()}.
+	 * Otherwise, no peer can make it fail.
 	 */
 	CompletableFuture<?> whenAttempted();
 
 	/**
-	 * Completes when the seeds have been tried once. If they have refused this member by
-	 * then, it waits for the decision, and fails with an {@link ArrivalException} if that
-	 * is {@link ArrivalState#REFUSED}.
+	 * Completes when the seeds have been tried once or the cluster is found. If they have
+	 * refused this member by then, it waits for the decision, and fails with an
+	 * {@link ArrivalException} if that is {@link ArrivalState#REFUSED}.
 	 */
 	CompletableFuture<?> whenNotRefused();
 

@@ -42,6 +42,9 @@ public final class Arrival implements ArrivalSteps {
 	/** Limits the wait for missing answers. It begins after the grace. */
 	private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(50);
 
+	/** Leaves time for the last attempt, with which an ordinary first start ends. */
+	private static final Duration WAIT_LOG_DELAY = Duration.ofSeconds(2);
+
 	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
 	private static final Duration CHECK_INTERVAL_AFTER_FAILURE = Duration.ofSeconds(10);
@@ -180,6 +183,12 @@ public final class Arrival implements ArrivalSteps {
 	private void onGraceEnded() {
 		this.roundPhase = Phase.LAST_ATTEMPT;
 		runLastAttempt();
+		schedule(WAIT_LOG_DELAY, () -> {
+			if (isSearching()) {
+				logger.info("This member is still looking for its cluster, for up to a minute. {}",
+						this.evidence.obstacle());
+			}
+		});
 		scheduleAfterRunningFor(ANSWER_TIMEOUT, () -> {
 			this.roundPhase = Phase.TIMEOUT;
 			if (isSearching()) {
@@ -255,6 +264,8 @@ public final class Arrival implements ArrivalSteps {
 			this.evidence.close();
 			this.established.complete(this.state);
 			this.decided.complete(this.state);
+			// The first attempt may still be waiting for a seed that is switched off.
+			this.attempted.complete(null);
 		}
 		else if (!isSearching()) {
 			Advice advice = explain(verdict);

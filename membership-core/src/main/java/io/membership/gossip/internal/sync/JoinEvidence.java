@@ -119,10 +119,8 @@ public final class JoinEvidence {
 			record(address, Kind.CLOSED_PORT, null);
 		}
 		else if (connected && !is(address, Kind::isRefusal)) {
-			record(address, (cause instanceof SocketTimeoutException) ? Kind.SILENT : Kind.NO_STATE,
-					(advice != null) ? advice : new Advice(
-							peer + " has not sent its state: " + cause.getMessage() + ".",
-							"See its log. If the state is too large for it, raise membership.limits.memory there."));
+			record(address, (cause instanceof SocketTimeoutException) ? Kind.SILENT : Kind.NO_STATE, advice);
+			update(address, (seen) -> seen.error = cause.getMessage());
 		}
 	}
 
@@ -272,12 +270,20 @@ public final class JoinEvidence {
 		return awaited(present).stream()
 			.filter((seen) -> seen.isRunning(present))
 			.findFirst()
-			.map((seen) -> (seen.advice != null) ? seen.advice
-					: seen.kind.hasConnected()
-							? new Advice(Addresses.format(seen.address) + " has not sent it.", "See its log.")
-							: new Advice(Addresses.format(seen.address) + " answers by UDP, but not by TCP.",
-									"Allow TCP to membership.bind-port in both directions."))
+			.map(Observation::explain)
 			.orElseThrow();
+	}
+
+	/** Returns what a member that has not decided yet is waiting for. */
+	Advice obstacle() {
+		Set<Fact> facts = facts();
+		if (facts.contains(Fact.MERGING)) {
+			return new Advice("The cluster's state has arrived, but a delegate has not handled it yet.",
+					"Take a thread dump to see where the delegate is blocked.");
+		}
+		return facts.contains(Fact.MEMBER_WITHOUT_STATE) ? missingState()
+				: sourceFailure().or(() -> adviceOf((seen) -> seen.kind == Kind.SILENT))
+					.orElse(new Advice("The seeds have only just been listed.", "They are being tried."));
 	}
 
 	Optional<Advice> sourceFailure() {
@@ -285,11 +291,7 @@ public final class JoinEvidence {
 	}
 
 	private Optional<Advice> adviceOf(Predicate<Observation> condition) {
-		return this.observations.values()
-			.stream()
-			.filter(condition)
-			.flatMap((seen) -> Stream.ofNullable(seen.advice))
-			.findFirst();
+		return this.observations.values().stream().filter(condition).findFirst().map(Observation::explain);
 	}
 
 	private boolean is(InetSocketAddress address, Predicate<Kind> condition) {
@@ -363,6 +365,9 @@ public final class JoinEvidence {
 
 		private @Nullable Advice advice;
 
+		/** How the latest connection has ended. */
+		private @Nullable String error;
+
 		private boolean pinged;
 
 		private int missedPings = MAX_MISSED_PINGS;
@@ -370,6 +375,25 @@ public final class JoinEvidence {
 		Observation(InetSocketAddress address, String name) {
 			this.name = name;
 			this.address = address;
+		}
+
+		/** Only an answer to a ping tells a member from a proxy without a backend. */
+		Advice explain() {
+			String peer = Addresses.format(this.address);
+			if (this.advice != null) {
+				return this.advice;
+			}
+			if (!this.kind.hasConnected()) {
+				return new Advice(peer + " answers by UDP, but not by TCP.",
+						"Allow TCP to membership.bind-port in both directions.");
+			}
+			return new Advice(
+					peer + " accepts connections, but has not sent its state"
+							+ ((this.error != null) ? ": " + this.error : "") + ".",
+					answersPings()
+							? "See its log. If the state is too large for it, raise membership.limits.memory there."
+							: "It answers no pings either, so it is a paused process, or a proxy for a member that is gone. "
+									+ "Remove it from the seeds, or exclude the gossip port from your service mesh.");
 		}
 
 		boolean answersPings() {

@@ -1,5 +1,8 @@
 package io.membership.gossip.internal.sync;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -9,10 +12,12 @@ import io.membership.gossip.internal.sync.Verdict.Fact;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests which merges a starting member waits for. */
+/** Tests what a starting member waits for. */
 class JoinEvidenceTests {
 
 	private static final Message.PushPull STATE = new Message.PushPull(true, List.of(), new byte[1]);
@@ -33,6 +38,28 @@ class JoinEvidenceTests {
 		assertThat(this.evidence.facts()).contains(Fact.MERGING);
 		second.accept(true);
 		assertThat(this.evidence.facts()).contains(Fact.STATE_MERGED).doesNotContain(Fact.MERGING);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, proxy, memory", "true, memory, proxy" })
+	void aResetIsBlamedOnMemoryOnlyIfAMemberAnswersPings(boolean answers, String advised, String notAdvised) {
+		InetSocketAddress seed = new InetSocketAddress(InetAddress.getLoopbackAddress(), 7001);
+		this.evidence.onAttempt(seed, Joiner.ANY_NODE_NAME);
+		this.evidence.onConnected(seed);
+		this.evidence.onFailed(seed, true, new SocketException("reset"));
+		if (answers) {
+			this.evidence.onPingAnswered(seed);
+		}
+		this.evidence.onConnected(seed);
+		assertThat(List.of(this.evidence.refusal().orElseThrow(), this.evidence.obstacle()))
+			.allSatisfy((advice) -> assertThat(advice.toString()).contains("127.0.0.1:7001", "reset", advised)
+				.doesNotContain(notAdvised));
+	}
+
+	@Test
+	void aMergeInProgressIsNamedAsTheObstacle() {
+		this.evidence.onMerge(STATE, true);
+		assertThat(this.evidence.obstacle().problem()).contains("delegate");
 	}
 
 	@Test

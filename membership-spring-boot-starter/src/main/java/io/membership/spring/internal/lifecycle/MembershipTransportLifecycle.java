@@ -143,7 +143,13 @@ public final class MembershipTransportLifecycle extends MembershipLifecycle {
 		}
 		CompletableFuture<?> enough = Futures
 			.withTimeout(member.onArrival((arrival) -> arrival.whenPresent(this.minMembers)), this.joinTimeout);
+		CompletableFuture<?> enoughOrGrace = Futures.withTimeout(enough, member.config().seeds().grace());
 		StartupWait.await(member.onArrival(ArrivalSteps::whenAttempted));
+		StartupWait.await(enoughOrGrace);
+		if (!enough.isDone()) {
+			logger.info("Startup is still waiting for {} members, for up to membership.wait-for-join={}",
+					this.minMembers, this.joinTimeout);
+		}
 		StartupWait.await(enough);
 		// The first attempt can outlast the timeout, and still find the members.
 		int present = this.node.memberCounts().present();
