@@ -45,3 +45,9 @@ mutant 'the own name excuses the names of another domain' FirstStartTests#theOwn
   SeedListing.java 'domains.contains(domainOf(lookup.seed()))' '!domains.isEmpty()'
 mutant 'an outage of a .local search domain is an answer' FreshLookupTests#theRepliesDecideWhetherANameIsAbsent \
   NameSearch.java '(domain) -> isIn(domain, name)' '(domain) -> false'
+mutant 'an admitted member waits for a silent seed' ArrivalTests#onlyAnAdmissionByTheOwnApplicationEndsTheWaitForASilentSeed \
+  Arrival.java $'switched off.\n\t\t\tthis.attempted.complete(null);' 'switched off.'
+mutant 'an unreachable holder counts as lost' UnreachableHolderTests#theFetchFailsWithBothAddressesWheneverTheMapIsOpened \
+  CatchUp.java ' && hiddenHolder().isEmpty()' ''
+mutant 'a lost host behind NAT stops its replacement' UnreachableHolderTests#aReplacementStartsIfTheHostIsLostAfterTheAdmission \
+  SeedAliases.java 'this.aliases.remove(alias.address);' ''

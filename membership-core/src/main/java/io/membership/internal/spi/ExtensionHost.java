@@ -3,7 +3,9 @@ package io.membership.internal.spi;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import io.membership.ClusterMember;
 import io.membership.ConfigException;
@@ -89,6 +91,14 @@ public interface ExtensionHost {
 
 	/** Returns whether other members cannot reach the advertised address. */
 	boolean isUnreachable();
+
+	/**
+	 * Describes a member with the extension that has failed, but still answers at the
+	 * seed address where it has admitted this one. The result may be outdated by the
+	 * check that each call starts, so call again until it is empty.
+	 * @param scope selects members by the scope that they announce
+	 */
+	Optional<String> findHiddenMember(Predicate<@Nullable String> scope);
 
 	/** Stretches an interval in a large cluster, as push/pull does. */
 	long scaleInterval(long intervalNanos, int members);

@@ -5,7 +5,9 @@ import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import io.membership.Addresses;
 import io.membership.ClusterMember;
@@ -126,6 +128,13 @@ final class DefaultExtensionHost implements ExtensionHost {
 	@Override
 	public boolean isUnreachable() {
 		return this.parts.context.addressStatus().isUnreachable();
+	}
+
+	@Override
+	public Optional<String> findHiddenMember(Predicate<@Nullable String> scope) {
+		return this.parts.seedAliases
+			.findHiddenMember((node) -> (node.extensions() & Message.Alive.CAPABILITY_CHANNELS) != 0
+					&& scope.test(this.parts.channelSupport.taggedScope(WireBytes.orEmpty(node.meta()))));
 	}
 
 	@Override

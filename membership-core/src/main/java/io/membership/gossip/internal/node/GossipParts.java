@@ -66,6 +66,7 @@ import io.membership.gossip.internal.sync.LocalState;
 import io.membership.gossip.internal.sync.OpenJoins;
 import io.membership.gossip.internal.sync.PushPull;
 import io.membership.gossip.internal.sync.Reconnector;
+import io.membership.gossip.internal.sync.SeedAliases;
 import io.membership.gossip.internal.sync.SeedResolver;
 import io.membership.gossip.internal.sync.SeedSource;
 import io.membership.gossip.internal.sync.StateMerger;
@@ -158,6 +159,8 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 	final Reconnector reconnector;
 
 	final Arrival arrival;
+
+	final SeedAliases seedAliases;
 
 	final Diagnoser diagnoser;
 
@@ -263,8 +266,9 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 				new StateMerger(this.context, this.table, this.aliveGate, aliveValidator,
 						this.queues.membershipUpdates(), this.delegateDispatcher, this));
 		JoinEvidence evidence = new JoinEvidence(this.context, this.table, this.delegateDispatcher.mergesState());
+		this.seedAliases = new SeedAliases(this.context, this.table, this.pushPull);
 		Joiner joiner = new Joiner(this.context, this.table, this.pushPull, this.lostMembers, joins, this.self,
-				this.delegateDispatcher, evidence, this.pinger, this.streams);
+				this.delegateDispatcher, evidence, this.pinger, this.streams, this.seedAliases);
 		this.leaveAnnouncement = new LeaveAnnouncement(this.context, joins, this.self, this.table);
 		SeedSource seeds = new SeedSource(this.context, localAddress, resolver, evidence);
 		this.reconnector = new Reconnector(this.context, this.table, joins, seeds, joiner, this.lostMembers,

@@ -90,11 +90,13 @@ public final class Joiner {
 
 	private final Streams streams;
 
+	private final SeedAliases aliases;
+
 	private final List<Exchange> openExchanges = new ArrayList<>();
 
 	public Joiner(NodeContext context, MemberTable table, PushPull pushPull, LostMembers lostMembers,
 			OpenJoins openJoins, LocalMember self, DelegateDispatcher delegates, JoinEvidence evidence, Pinger pinger,
-			Streams streams) {
+			Streams streams, SeedAliases aliases) {
 		this.context = context;
 		this.table = table;
 		this.pushPull = pushPull;
@@ -105,6 +107,7 @@ public final class Joiner {
 		this.evidence = evidence;
 		this.pinger = pinger;
 		this.streams = streams;
+		this.aliases = aliases;
 	}
 
 	/** Continues on the event loop when the delegates are done, or after a minute. */
@@ -299,6 +302,7 @@ public final class Joiner {
 		public void onSuccess(PushPull.MergeResult merged) {
 			recordAttempt(this.address, null);
 			Joiner.this.evidence.onAnswered(this.address);
+			Joiner.this.aliases.onJoined(this.address);
 			merged.handled().thenAccept((succeeded) -> {
 				if (!succeeded) {
 					Joiner.this.context.runtime().execute(() -> Joiner.this.evidence.onMergeFailed(this.address));

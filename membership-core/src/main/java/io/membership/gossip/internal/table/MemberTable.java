@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,7 +51,7 @@ public final class MemberTable {
 
 	private final BiConsumer<NodeRecord, MemberStatus> onChanged;
 
-	private final Map<String, NodeRecord> byName = new LinkedHashMap<>();
+	private final SequencedMap<String, NodeRecord> byName = new LinkedHashMap<>();
 
 	private final List<NodeRecord> probeOrder = new ArrayList<>();
 
@@ -142,6 +143,7 @@ public final class MemberTable {
 	/**
 	 * Returns the nodes in the order in which they became known. Similar entries are
 	 * often neighbors in it, so a push/pull compresses better than in the probe order.
+	 * The local node is the first, which tells a peer who has sent the push/pull.
 	 */
 	public Collection<NodeRecord> oldestFirst() {
 		return this.byName.values();
@@ -175,6 +177,9 @@ public final class MemberTable {
 			add(node);
 			this.presentCount += node.status().isPresent() ? 1 : 0;
 			onStatusChanged(node);
+			if (this.context.isSelf(node.name)) {
+				this.byName.putFirst(node.name, node);
+			}
 		}
 		this.goneNodes.addAll(before.goneNodes);
 	}

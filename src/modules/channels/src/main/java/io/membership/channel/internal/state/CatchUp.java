@@ -1,6 +1,7 @@
 package io.membership.channel.internal.state;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 
@@ -97,6 +98,8 @@ final class CatchUp {
 
 	private static final long FETCH_TIMEOUT_NANOS = 60_000_000_000L;
 
+	private static final long WAIT_LOG_DELAY_NANOS = 10_000_000_000L;
+
 	private static final long REMAINING_PAGES_TIMEOUT_NANOS = 10_000_000_000L;
 
 	/** Time to learn whether a member that a Go member has relayed supports channels. */
@@ -161,7 +164,12 @@ final class CatchUp {
 		this.search = new PeerSearch(context,
 				() -> context.holders().present().stream().sorted(Holders.BY_AGE).toList(),
 				(peer, number) -> transfer.request(peer, number, hasState(), Request.NO_PREVIOUS),
-				() -> !context.host().isRejoining(), this::onAllDeclined);
+				() -> !context.host().isRejoining() && hiddenHolder().isEmpty(), this::onAllDeclined);
+	}
+
+	/** Only a member without a copy would take an empty state for the cluster's. */
+	private Optional<String> hiddenHolder() {
+		return hasState() ? Optional.empty() : this.context.holders().hidden();
 	}
 
 	/**
@@ -239,7 +247,15 @@ final class CatchUp {
 				this.search.start(SUPPORT_WAIT_NANOS);
 			}
 			restartFetchTimeout();
+			this.runtime.schedule(WAIT_LOG_DELAY_NANOS, this::logWait);
 		});
+	}
+
+	private void logWait() {
+		if (this.state == State.FETCHING) {
+			logger.info("This member is still waiting for the state of channel '{}'{}", this.context.name(),
+					describeAwaited());
+		}
 	}
 
 	private void restartFetchTimeout() {
@@ -530,10 +546,19 @@ final class CatchUp {
 		}
 	}
 
+	private String describeAwaited() {
+		return hiddenHolder().map((holder) -> ". " + holder)
+			.orElseGet(() -> " from " + SafeText.of(this.search.pendingMembers().toString()) + ".");
+	}
+
 	private ArrivalException explainMissingState(String when) {
-		return new ArrivalException(
-				"The state of channel '" + this.context.name() + "' has not arrived " + when + " from "
-						+ SafeText.of(this.search.pendingMembers().toString()) + ".",
+		String problem = "The state of channel '" + this.context.name() + "' has not arrived " + when
+				+ describeAwaited();
+		if (hiddenHolder().isPresent()) {
+			return new ArrivalException(problem, "Make that address reachable, or correct membership.advertise-address "
+					+ "of that member. If it has the only copy, stopping it loses the state.");
+		}
+		return new ArrivalException(problem,
 				this.host.isUnreachable()
 						? "Other members cannot reach this member at its advertised address. Start the application "
 								+ "after its host has a network address, or set membership.advertise-address."

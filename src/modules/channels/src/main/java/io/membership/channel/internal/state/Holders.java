@@ -91,9 +91,11 @@ final class Holders {
 
 	/** Only a member that announces another scope is known not to hold the state. */
 	boolean isInScope(String member) {
-		String scope = this.audience.scope();
-		String announced = (scope != null) ? this.host.scopeOf(member) : null;
-		return announced == null || announced.equals(scope);
+		return this.audience.scope() == null || includesScope(this.host.scopeOf(member));
+	}
+
+	private boolean includesScope(@Nullable String announced) {
+		return announced == null || this.audience.scope() == null || announced.equals(this.audience.scope());
 	}
 
 	/** Returns whether a catch-up need not wait long for a member. */
@@ -128,6 +130,14 @@ final class Holders {
 	Optional<String> unreachable() {
 		forgetLongUnreachable();
 		return this.unreachableSinceNanos.keySet().stream().findFirst();
+	}
+
+	/**
+	 * Describes a failed member that may hold an application's state, and is known to be
+	 * running. Any other failed member may be a lost host, whose replacement must start.
+	 */
+	Optional<String> hidden() {
+		return this.audience.confirmsFlush() ? this.host.findHiddenMember(this::includesScope) : Optional.empty();
 	}
 
 	/**
