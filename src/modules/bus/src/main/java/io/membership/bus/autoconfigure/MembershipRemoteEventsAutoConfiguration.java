@@ -8,11 +8,13 @@ import io.membership.bus.internal.RemoteEventTypes;
 import io.membership.bus.internal.RemoteEvents;
 import io.membership.bus.internal.RemoteEventsCheck;
 import io.membership.bus.internal.TransactionManagerPostProcessor;
+import io.membership.bus.internal.cache.CacheClock;
 import io.membership.bus.internal.cache.CacheManagerPostProcessor;
 import io.membership.bus.internal.cache.CacheMeters;
 import io.membership.bus.internal.cache.DefaultClusterCaches;
 import io.membership.bus.internal.cache.ListedCacheMeterBinderProvider;
 import io.membership.bus.internal.cache.MissedEvictionDetector;
+import io.membership.bus.internal.cache.OpenInViewFilter;
 import io.membership.bus.internal.properties.RemoteEventsProperties;
 import io.membership.cluster.Cluster;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
@@ -27,17 +29,20 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -56,9 +61,15 @@ import org.springframework.util.function.SingletonSupplier;
 public final class MembershipRemoteEventsAutoConfiguration {
 
 	@Bean
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static CacheClock membershipCacheClock() {
+		return new CacheClock();
+	}
+
+	@Bean
 	@ConditionalOnClass(name = "org.springframework.transaction.TransactionManager")
-	static TransactionManagerPostProcessor membershipTransactionManagerPostProcessor() {
-		return new TransactionManagerPostProcessor();
+	static TransactionManagerPostProcessor membershipTransactionManagerPostProcessor(CacheClock clock) {
+		return new TransactionManagerPostProcessor(clock);
 	}
 
 	@Bean(destroyMethod = "keepListening")
@@ -87,10 +98,11 @@ public final class MembershipRemoteEventsAutoConfiguration {
 
 	@Bean
 	DefaultClusterCaches membershipListedCaches(RemoteEventsProperties properties, Environment environment,
-			EvictionSender sender) {
+			EvictionSender sender, CacheClock clock) {
 		String scope = PropertyValues.resolveScope("remote-events.cache-scope", properties.cacheScope(), environment,
 				"application");
-		return new DefaultClusterCaches(scope, properties.caches(), sender::send, AfterCommit::updateCacheAtTheEnd);
+		return new DefaultClusterCaches(scope, properties.caches(), sender::send, AfterCommit::updateCacheAtTheEnd,
+				clock);
 	}
 
 	@Bean
@@ -138,6 +150,18 @@ public final class MembershipRemoteEventsAutoConfiguration {
 		@Override
 		public void clear(String cache) {
 			this.caches.clear(cache);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+	@ConditionalOnClass(name = OpenInViewFilter.HOLDER_CLASS)
+	static class OpenInViewConfiguration {
+
+		@Bean
+		OpenInViewFilter membershipOpenInViewFilter(CacheClock clock) {
+			return new OpenInViewFilter(clock);
 		}
 
 	}

@@ -2,6 +2,7 @@ package io.membership.bus.internal;
 
 import java.util.ArrayList;
 
+import io.membership.bus.internal.cache.CacheClock;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -15,8 +16,10 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
  * Spring offers no other way to recognize the {@code afterCommit} phase. With a
  * transaction manager that is not a bean, an event from that phase is sent when the phase
  * ends.
+ *
+ * @param clock learns when each transaction begins and ends
  */
-public final class TransactionManagerPostProcessor implements BeanPostProcessor, AopInfrastructureBean {
+public record TransactionManagerPostProcessor(CacheClock clock) implements BeanPostProcessor, AopInfrastructureBean {
 
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String beanName) {
@@ -27,10 +30,33 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor,
 			manager.addListener(new TransactionExecutionListener() {
 
 				@Override
+				public void beforeBegin(TransactionExecution transaction) {
+					if (!transaction.isNested()) {
+						clock().beginTransaction(transaction);
+					}
+				}
+
+				@Override
 				public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
-					if (failure == null && !transaction.isNested()) {
+					if (failure != null) {
+						clock().end(transaction);
+					}
+					else if (!transaction.isNested()) {
 						ThreadSynchronization.begin();
 					}
+				}
+
+				// These two follow the synchronizations, whose loads can still use the
+				// transaction's connection and entities.
+
+				@Override
+				public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+					clock().end(transaction);
+				}
+
+				@Override
+				public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+					clock().end(transaction);
 				}
 
 			});

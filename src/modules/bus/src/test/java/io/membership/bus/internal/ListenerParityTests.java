@@ -7,6 +7,7 @@ import io.membership.bus.ReceivedRemoteEvent;
 import io.membership.bus.RemoteEvent;
 import io.membership.bus.RemoteEventsLostEvent;
 import io.membership.bus.autoconfigure.MembershipRemoteEventsAutoConfiguration;
+import io.membership.bus.internal.cache.CacheClock;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.testing.RecordedLog;
@@ -107,7 +108,7 @@ class ListenerParityTests {
 		TransactionExecutionListener listener = new TransactionExecutionListener() {
 		};
 		manager.setTransactionExecutionListeners(List.of(listener));
-		new TransactionManagerPostProcessor().postProcessBeforeInitialization(manager, "manager");
+		new TransactionManagerPostProcessor(new CacheClock()).postProcessBeforeInitialization(manager, "manager");
 		assertThat(manager.getTransactionExecutionListeners()).hasSize(2).contains(listener);
 	}
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.membership.bus.RemoteEvent;
+import io.membership.bus.internal.cache.CacheClock;
 import io.membership.spring.internal.spi.MessageObserver;
 import io.membership.testing.ExpectedError;
 import io.membership.testing.Verifies;
@@ -52,7 +53,7 @@ class TransactionTests {
 
 	private final SimulatedApplications applications = new SimulatedApplications();
 
-	private final AbstractApplicationContext sender = this.applications.start(0, MessageObserver.NONE,
+	private final AbstractApplicationContext sender = this.applications.start(0, MessageObserver.NONE, CacheClock.class,
 			TransactionManagerPostProcessor.class, TransactionalEventListenerFactory.class, Application.class);
 
 	private DataSourceTransactionManager manager = this.sender.getBean(DataSourceTransactionManager.class);
@@ -175,7 +176,8 @@ class TransactionTests {
 			}
 
 		};
-		new TransactionManagerPostProcessor().postProcessBeforeInitialization(this.manager, "transactionManager");
+		new TransactionManagerPostProcessor(new CacheClock()).postProcessBeforeInitialization(this.manager,
+				"transactionManager");
 		new TransactionTemplate(container).executeWithoutResult((status) -> {
 			commit(Propagation.REQUIRED, () -> publish("a"));
 			rollBack(Propagation.REQUIRES_NEW, () -> publish("rolled back"));

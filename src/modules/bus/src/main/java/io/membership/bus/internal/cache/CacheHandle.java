@@ -190,6 +190,7 @@ final class CacheHandle implements Cache {
 			this.listedCache.evictWithoutRecording(key, this.target);
 			putLocally(key, value);
 			discardIfChanged(key, time);
+			this.caches.clock().onNewValue(this.listedCache, key);
 			// If the entry is removed before the commit, another thread can load and
 			// cache the old value. Store the new value again after the commit, or evict
 			// it after a rollback or another change.
@@ -228,9 +229,11 @@ final class CacheHandle implements Cache {
 
 	/**
 	 * Evicts a loaded value at the end of the transaction if the key has changed, or
-	 * after a rollback, because the load may have read uncommitted data.
+	 * after a rollback, because the load may have read uncommitted data. The clock checks
+	 * for changes that preceded the miss.
 	 */
 	private void revalidateAfterTransaction(Object key, long time) {
+		this.caches.clock().onNewValue(this.listedCache, key);
 		this.caches.transactions().afterCompletion((committed) -> {
 			if (!committed || this.listedCache.hasChangedSince(key, time)) {
 				this.listedCache.evictWithoutRecording(key);

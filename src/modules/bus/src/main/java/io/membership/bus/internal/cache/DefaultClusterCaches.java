@@ -57,6 +57,8 @@ public final class DefaultClusterCaches implements ApplicationListener<Applicati
 
 	private final Transactions transactions;
 
+	private final CacheClock clock;
+
 	private final List<KnownManager> managers = new CopyOnWriteArrayList<>();
 
 	private final Map<String, ListedCache> listedCaches;
@@ -77,12 +79,14 @@ public final class DefaultClusterCaches implements ApplicationListener<Applicati
 	private volatile boolean usedSinceLastClear;
 
 	public DefaultClusterCaches(String scope, Set<String> names, Consumer<Object> eventSender,
-			Transactions transactions) {
+			Transactions transactions, CacheClock clock) {
 		this.scope = scope;
 		this.eventSender = eventSender;
 		this.transactions = transactions;
+		this.clock = clock;
 		this.listedCaches = names.stream()
-			.collect(Collectors.toUnmodifiableMap((name) -> name, (name) -> new ListedCache(name, this.managers)));
+			.collect(Collectors.toUnmodifiableMap((name) -> name,
+					(name) -> new ListedCache(name, this.managers, clock)));
 	}
 
 	/**
@@ -239,7 +243,7 @@ public final class DefaultClusterCaches implements ApplicationListener<Applicati
 			// has not used its type yet, or has another version of that type.
 			reportUnsupportedKey(Level.INFO, local.name(), "this member", ex);
 		}
-		local.evictLocally(key);
+		local.evictAfterRemoteChange(key);
 	}
 
 	private void reportUnsupportedKey(Level level, String cache, String where, IllegalArgumentException cause) {
@@ -260,7 +264,7 @@ public final class DefaultClusterCaches implements ApplicationListener<Applicati
 		this.usedSinceLastClear = false;
 		for (ListedCache cache : this.listedCaches.values()) {
 			try {
-				cache.evictLocally(null);
+				cache.evictAfterRemoteChange(null);
 			}
 			catch (RuntimeException ex) {
 				logger.error("Could not clear the cache '{}', which may now be stale", cache.name(),
@@ -304,6 +308,10 @@ public final class DefaultClusterCaches implements ApplicationListener<Applicati
 
 	Transactions transactions() {
 		return this.transactions;
+	}
+
+	CacheClock clock() {
+		return this.clock;
 	}
 
 	CacheKeys keyCodec() {

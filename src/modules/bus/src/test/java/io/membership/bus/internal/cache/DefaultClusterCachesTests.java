@@ -27,7 +27,7 @@ class DefaultClusterCachesTests {
 	private final List<Object> sent = new ArrayList<>();
 
 	private final DefaultClusterCaches caches = new DefaultClusterCaches("shop", Set.of("prices"), this.sent::add,
-			AfterCommit::updateCacheAtTheEnd);
+			AfterCommit::updateCacheAtTheEnd, new CacheClock());
 
 	private final CacheManagerPostProcessor processor = new CacheManagerPostProcessor(() -> this.caches);
 

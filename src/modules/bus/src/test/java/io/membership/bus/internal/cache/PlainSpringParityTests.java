@@ -122,7 +122,8 @@ class PlainSpringParityTests {
 		Shops.Shop two = this.shops.create(this.shops.world.member(2), "shop", managers.get()).start();
 		this.shops.settle();
 		DataSourceTransactionManager transactions = new DataSourceTransactionManager(this.database);
-		new TransactionManagerPostProcessor().postProcessBeforeInitialization(transactions, "transactionManager");
+		new TransactionManagerPostProcessor(one.caches().clock()).postProcessBeforeInitialization(transactions,
+				"transactionManager");
 		return new Deployment(
 				List.of(new Instance(one.manager(), one.prices()), new Instance(two.manager(), two.prices())),
 				one.context().getBean(Writer.class), transactions, order);

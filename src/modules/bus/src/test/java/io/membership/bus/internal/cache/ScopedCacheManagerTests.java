@@ -39,7 +39,7 @@ class ScopedCacheManagerTests {
 	private final List<Object> sent = new ArrayList<>();
 
 	private final DefaultClusterCaches caches = new DefaultClusterCaches("shop", Set.of("prices"), this.sent::add,
-			AfterCommit::updateCacheAtTheEnd);
+			AfterCommit::updateCacheAtTheEnd, new CacheClock());
 
 	private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 

@@ -68,7 +68,7 @@ final class Shops implements AutoCloseable {
 				new RemoteEventTypes(getClass().getClassLoader(), List.of(getClass().getPackageName())),
 				new PayloadConverter(new JacksonPayloadCodec()));
 		DefaultClusterCaches caches = new DefaultClusterCaches(scope, Set.of("prices"), events::sendEviction,
-				AfterCommit::updateCacheAtTheEnd);
+				AfterCommit::updateCacheAtTheEnd, new CacheClock());
 		context.addApplicationListener(events);
 		context.addApplicationListener(caches);
 		context.registerBean(CacheManagerPostProcessor.class, () -> new CacheManagerPostProcessor(() -> caches));

@@ -1,0 +1,14 @@
+package io.membership.openinview;
+
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+
+@Entity
+class Product {
+
+	@Id
+	int id;
+
+	int cents;
+
+}
