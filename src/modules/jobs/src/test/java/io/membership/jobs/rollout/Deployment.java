@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import io.membership.gossip.MemberlistConfig;
 import io.membership.jobs.rollout.Instance.Phase;
 import io.membership.simulation.SimulationException;
 import io.membership.simulation.cluster.SimulatedCluster;
@@ -37,6 +38,9 @@ final class Deployment {
 	/** The instances whose startup has failed, until they are restarted. */
 	private final List<Instance> failed = new ArrayList<>();
 
+	/** Set if the instances advertise other addresses than the seeds list. */
+	PortForwarding forwarding;
+
 	private int instanceCount;
 
 	Deployment(long seed, Dice dice, Store.Kind kind, Settings settings, Seeds.Source source) {
@@ -66,6 +70,17 @@ final class Deployment {
 			throw new AssertionError("Seed %d: %s%n%s".formatted(this.cluster.seed(), cause.getMessage(),
 					Boolean.getBoolean("rollout.timeline") ? this.cluster.timeline() : this.story), cause);
 		}
+	}
+
+	/** Must be called before the first member starts. */
+	void forwardPorts() {
+		this.story.add("the instances advertise forwarded addresses");
+		this.forwarding = new PortForwarding(this.cluster.simulation());
+	}
+
+	MemberlistConfig applyTo(MemberlistConfig config, InetSocketAddress address) {
+		return this.seeds.applyTo((this.forwarding != null) ? this.forwarding.applyTo(config, address) : config,
+				address);
 	}
 
 	List<Instance> start(int count, Settings settings) {

@@ -30,6 +30,9 @@ final class Faults {
 	/** For a fault that fails the startup after the minute. */
 	private static final int BEYOND_MINUTE_MILLIS = 80_000;
 
+	/** The time in which a member that has withdrawn is found again. */
+	private static final Duration REJOIN_TIME = Duration.ofSeconds(15);
+
 	private final Deployment deployment;
 
 	private final Dice dice;
@@ -68,7 +71,7 @@ final class Faults {
 	}
 
 	void awaitEnd() {
-		if (this.end.compareTo(this.simulation.now()) > 0) {
+		if (!haveEnded()) {
 			this.simulation.runFor(this.end.minus(this.simulation.now()));
 		}
 	}
@@ -116,6 +119,22 @@ final class Faults {
 			this.network.middleboxes().clear();
 		});
 		this.deployment.oracle.onWaitImposed(length);
+	}
+
+	/** The members still answer at the addresses that the seeds list. */
+	void breakAdvertisedAddresses(List<SimulatedMember> members, Duration length) {
+		PortForwarding forwarding = this.deployment.forwarding;
+		forwarding.setUnreachable(members.stream().map(SimulatedMember::address).toList());
+		this.simulation.after(length, () -> forwarding.setUnreachable(List.of()));
+		Duration untilRejoined = length.plus(REJOIN_TIME);
+		begin("the advertised addresses of " + members + " are unreachable for " + Story.format(length)
+				+ ", which disturbs them", untilRejoined);
+		this.deployment.oracle.onWaitImposed(untilRejoined);
+		this.deployment.oracle.onPartitioned(untilRejoined);
+	}
+
+	boolean haveEnded() {
+		return this.end.compareTo(this.simulation.now()) <= 0;
 	}
 
 	private static void forEachLink(List<SimulatedMember> wave, List<SimulatedMember> old,

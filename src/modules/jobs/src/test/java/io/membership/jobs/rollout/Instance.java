@@ -12,6 +12,7 @@ import io.membership.internal.spi.InternalCluster;
 import io.membership.jobs.Coordination;
 import io.membership.jobs.QuorumConfig;
 import io.membership.jobs.internal.guard.SimulatedScheduler;
+import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.internal.spi.LocalNode;
@@ -62,8 +63,7 @@ final class Instance {
 		this.mismatched = !settings.equals(deployment.settings);
 		Store.Kind kind = deployment.kind;
 		this.store = kind.factory.get();
-		UnaryOperator<MemberlistConfig> configure = (config) -> deployment.seeds.applyTo(settings.applyTo(config),
-				address);
+		UnaryOperator<MemberlistConfig> configure = (config) -> deployment.applyTo(settings.applyTo(config), address);
 		this.member = kind.usesSerf
 				? this.cluster.create(name, address, (config) -> config.withMemberlist(configure)).start()
 				: this.cluster.startMemberlist(name, address, configure, this.store.delegates());
@@ -146,6 +146,16 @@ final class Instance {
 		this.phase = Phase.GONE;
 		this.member.crash();
 		this.oracle.onCrashed(this);
+	}
+
+	/** Unlike after a crash, nothing closes its connections or refuses new ones. */
+	void loseHost() {
+		LinkConditions cut = LinkConditions.GOOD.withPacketsBlocked().withStreamsBlocked();
+		this.cluster.simulation().network().inbound(address(), cut);
+		this.cluster.simulation().network().outbound(address(), cut);
+		this.phase = Phase.GONE;
+		this.member.crash();
+		this.oracle.onHostLost(this);
 	}
 
 	/**

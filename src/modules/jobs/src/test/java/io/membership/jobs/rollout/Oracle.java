@@ -24,9 +24,9 @@ import io.membership.simulation.cluster.SimulatedMember;
  * <li>A plain application starts after its first attempt, whatever its peers do.
  * <li>An instance that becomes ready has every write that all instances had before.
  * <li>Every acknowledged write survives.
- * <li>No trigger runs twice, and the jobs still run at the end.
+ * <li>No trigger runs twice outside of a partition, and the jobs still run at the end.
  * </ul>
- * The only other excuse is a crash, and {@link #onCrashed} says for what.
+ * The only other excuse is a crash or a lost host, and {@link #onCrashed} says for what.
  */
 final class Oracle {
 
@@ -64,6 +64,9 @@ final class Oracle {
 
 	/** Instances that start before this time may fail. */
 	private Duration excusedUntil = Duration.ZERO;
+
+	/** Triggers that first run before this time may run again. */
+	private Duration partitionedUntil = Duration.ZERO;
 
 	private boolean coldStart;
 
@@ -131,6 +134,11 @@ final class Oracle {
 		this.excusedUntil = this.cluster.now().plus(length);
 	}
 
+	/** Jobs run on both sides of a partition. */
+	void onPartitioned(Duration length) {
+		this.partitionedUntil = this.cluster.now().plus(length);
+	}
+
 	void onAcknowledged(int key) {
 		this.acknowledged.add(key);
 	}
@@ -139,7 +147,7 @@ final class Oracle {
 		Run run = new Run(instance, this.cluster.now());
 		require(!instance.mismatched, instance + " runs " + job + ", although its settings differ");
 		Run earlier = this.runs.put(new Trigger(job, time), run);
-		if (earlier != null) {
+		if (earlier != null && earlier.time().compareTo(this.partitionedUntil) >= 0) {
 			throw new AssertionError("The trigger of " + job + " at " + time + " ran " + earlier + " and " + run);
 		}
 	}
@@ -156,6 +164,19 @@ final class Oracle {
 	 */
 	void onCrashed(Instance instance) {
 		this.story.add(instance + " crashes");
+		excuseLossOf(instance);
+		if (in(Phase.READY).isEmpty()) {
+			this.orphans.addAll(in(Phase.STARTING));
+		}
+	}
+
+	/** Excuses the same losses as a crash, but the replacements must start. */
+	void onHostLost(Instance instance) {
+		this.story.add("the host of " + instance + " is lost");
+		excuseLossOf(instance);
+	}
+
+	private void excuseLossOf(Instance instance) {
 		Set<Integer> lost = new TreeSet<>(instance.store.keys());
 		in(Phase.READY).forEach((survivor) -> lost.removeAll(survivor.store.keys()));
 		this.acknowledged.removeAll(lost);
@@ -166,7 +187,6 @@ final class Oracle {
 		this.runs.values().removeIf((run) -> run.instance() == instance && run.time().compareTo(since) >= 0);
 		if (in(Phase.READY).isEmpty()) {
 			this.runs.clear();
-			this.orphans.addAll(in(Phase.STARTING));
 		}
 	}
 

@@ -46,6 +46,9 @@ final class Rollout {
 		this.neighbors = new Neighbors(this.deployment);
 		this.clients = new Clients(this.deployment, this.dice.oneIn(3) ? 2 : 0);
 		this.size = this.dice.count(this.dice.oneIn(2) ? 2 : 5);
+		if (this.dice.oneIn(4)) {
+			this.deployment.forwardPorts();
+		}
 	}
 
 	/** See {@link Deployment#play}. */
@@ -115,6 +118,10 @@ final class Rollout {
 				this.cluster.advance(this.dice.upTo(this.dice.oneIn(2) ? 20 : 3_000));
 				this.dice.pick(running()).crash();
 			}
+			else if (!old.isEmpty() && this.faults.haveEnded() && this.dice.oneIn(3)) {
+				this.cluster.advance(this.dice.upTo(this.dice.oneIn(2) ? 20 : 3_000));
+				this.dice.pick(old).loseHost();
+			}
 			awaitStarts();
 			old.removeIf((instance) -> !instance.is(Phase.READY));
 			updated = this.deployment.ready().size() - old.size();
@@ -173,7 +180,10 @@ final class Rollout {
 		// A fault during a handover could outlast the timeout of the leave.
 		if (!disturbsSeeds && !old.isEmpty() && this.deployment.oracle.in(Phase.STOPPING).isEmpty()
 				&& !this.dice.oneIn(5)) {
-			if (old.size() > 1 && this.dice.oneIn(3)) {
+			if (correct && this.deployment.forwarding != null && this.dice.oneIn(2)) {
+				this.faults.breakAdvertisedAddresses(readyMembers(), this.faults.anyLength());
+			}
+			else if (old.size() > 1 && this.dice.oneIn(3)) {
 				disturbBriefly(starting, List.of(this.dice.pick(old).member));
 			}
 			else if (this.dice.oneIn(2)) {

@@ -21,9 +21,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * {@link Store.Kind}.
  * <p>
  * The {@link Faults} are stale and foreign seeds, failing and cached lookups, paused
- * seeds, slow stores, and broken or half-open networks. Some instances have wrong
- * settings, and other applications run beside them. A protection can stop correct work,
- * so the oracle has two halves. Every correct instance serves:
+ * seeds, slow stores, broken or half-open networks, unreachable advertised addresses, and
+ * hosts that are lost while their replacements join. Some instances have wrong settings,
+ * and other applications run beside them. A protection can stop correct work, so the
+ * oracle has two halves. Every correct instance serves:
  * <ul>
  * <li>An instance with the right settings becomes ready. It may fail first only if a
  * fault lasts for the minute, or a misconfigured member was established before it. Its
@@ -39,11 +40,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  * started.
  * <li>Every acknowledged write survives. On a channel, that is every call of
  * {@code broadcast}; with a delegate, a write that has reached all instances.
- * <li>No trigger runs twice.
+ * <li>No trigger runs twice, unless unreachable addresses partition the instances.
  * </ul>
  * A crash excuses only the writes that no other ready instance had, and the runs that the
  * instance could not report. If it was the last ready instance, any trigger may run
- * again, and a start in progress may fail.
+ * again, and a start in progress may fail. A lost host excuses the same, except a failed
+ * start.
  */
 class RolloutTests {
 
