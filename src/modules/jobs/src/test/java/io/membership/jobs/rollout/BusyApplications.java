@@ -16,7 +16,6 @@ import io.membership.internal.spi.Mailbox;
 import io.membership.internal.spi.NodeRuntime;
 import io.membership.simulation.NodeFaults;
 import io.membership.simulation.Simulation;
-import io.membership.simulation.internal.InternalSimulation;
 
 /**
  * Delays a member's calls of application code, as a slow snapshot or merge does.
@@ -31,14 +30,13 @@ final class BusyApplications {
 
 	BusyApplications(Simulation simulation) {
 		this.simulation = simulation;
-		InternalSimulation.of(simulation).decorateTransports((factory) -> (options) -> decorate(factory.bind(options)));
 	}
 
 	void keepBusy(InetSocketAddress address, Duration length) {
 		this.busyUntil.put(address, this.simulation.now().plus(length));
 	}
 
-	private Transport decorate(Transport transport) {
+	Transport decorate(Transport transport) {
 		Executor blocking = transport.runtime().blockingExecutor();
 		Executor delaying = (task) -> {
 			Duration delay = this.busyUntil.getOrDefault(transport.boundAddress(), Duration.ZERO)

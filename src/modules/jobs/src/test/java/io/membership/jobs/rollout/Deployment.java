@@ -73,6 +73,12 @@ final class Deployment {
 	}
 
 	/** Must be called before the first member starts. */
+	void resolveWith(Resolver resolver, String domain) {
+		this.story.add("the resolver is " + resolver + ", and host names end with '" + domain + "'");
+		this.seeds.resolveWith(resolver, domain);
+	}
+
+	/** Must be called before the first member starts. */
 	void forwardPorts() {
 		this.story.add("the instances advertise forwarded addresses");
 		this.forwarding = new PortForwarding(this.cluster.simulation());

@@ -5,10 +5,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 
+import io.membership.internal.runtime.Transport;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Network;
 import io.membership.simulation.Simulation;
 import io.membership.simulation.cluster.SimulatedMember;
+import io.membership.simulation.internal.InternalSimulation;
 
 /**
  * Disturbs a {@link Deployment} for a time. Each fault lasts at most as long as a
@@ -52,6 +54,10 @@ final class Faults {
 		this.simulation = deployment.cluster.simulation();
 		this.network = this.simulation.network();
 		this.applications = new BusyApplications(this.simulation);
+		InternalSimulation.of(this.simulation).decorateTransports((factory) -> (options) -> {
+			Transport transport = this.applications.decorate(factory.bind(options));
+			return (deployment.forwarding != null) ? deployment.forwarding.decorate(transport) : transport;
+		});
 	}
 
 	Duration withinGrace() {
@@ -92,8 +98,13 @@ final class Faults {
 		begin("the seeds list " + description + (listsNew ? " and the new instances" : ""), length, seeds::restore);
 	}
 
-	void failLookups(Duration length) {
+	void failLookups() {
 		Seeds seeds = this.deployment.seeds;
+		Duration length = switch (seeds.outage()) {
+			case RECOGNIZED -> anyLength();
+			case INCONCLUSIVE -> withinMinute();
+			case LIKE_A_MISSING_NAME -> withinGrace();
+		};
 		seeds.setFailing(true);
 		begin("the lookups fail", length, () -> seeds.setFailing(false));
 		this.deployment.oracle.onWaitImposed(length);

@@ -11,7 +11,6 @@ import java.util.Set;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.internal.runtime.Transport;
 import io.membership.simulation.Simulation;
-import io.membership.simulation.internal.InternalSimulation;
 
 /**
  * Lets instances advertise addresses that are forwarded to them, while the seeds list the
@@ -27,11 +26,8 @@ final class PortForwarding {
 
 	private Set<InetSocketAddress> unreachable = Set.of();
 
-	/** Must be created before the first member starts. */
 	PortForwarding(Simulation simulation) {
 		this.simulation = simulation;
-		InternalSimulation.of(simulation)
-			.decorateTransports((factory) -> (options) -> forwarding(factory.bind(options)));
 	}
 
 	MemberlistConfig applyTo(MemberlistConfig config, InetSocketAddress bound) {
@@ -47,7 +43,7 @@ final class PortForwarding {
 		this.unreachable = Set.copyOf(bound);
 	}
 
-	private Transport forwarding(Transport transport) {
+	Transport decorate(Transport transport) {
 		return (Transport) Proxy.newProxyInstance(Transport.class.getClassLoader(), new Class<?>[] { Transport.class },
 				(_, method, arguments) -> method.invoke(transport,
 						(arguments != null) ? Arrays.stream(arguments).map(this::forward).toArray() : null));

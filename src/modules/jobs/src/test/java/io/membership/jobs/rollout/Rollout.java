@@ -46,6 +46,7 @@ final class Rollout {
 		this.neighbors = new Neighbors(this.deployment);
 		this.clients = new Clients(this.deployment, this.dice.oneIn(3) ? 2 : 0);
 		this.size = this.dice.count(this.dice.oneIn(2) ? 2 : 5);
+		this.deployment.resolveWith(this.dice.pick(List.of(Resolver.values())), this.dice.pick(Seeds.DOMAINS));
 		if (this.dice.oneIn(4)) {
 			this.deployment.forwardPorts();
 		}
@@ -80,13 +81,13 @@ final class Rollout {
 			this.neighbors.startPlainAtForeignSeed();
 		}
 		List<Instance> minority = new ArrayList<>();
-		this.deployment.oracle.setColdStart(true);
+		this.deployment.oracle.setColdStart(this.deployment.seeds.recognizesMissingNames());
 		switch (this.dice.count(8)) {
 			case 1 -> this.faults.listStaleSeed();
 			case 2 -> listForeignSeed();
 			case 3 -> {
 				this.deployment.oracle.setColdStart(false);
-				this.dice.runOneOf(() -> this.faults.failLookups(this.faults.anyLength()), this::lockOut);
+				this.dice.runOneOf(this.faults::failLookups, this::lockOut);
 			}
 			// Less than 3 s apart, both sides can end their search at the same time.
 			case 4, 5 -> this.cluster.simulation()
@@ -167,9 +168,8 @@ final class Rollout {
 		boolean disturbsSeeds = !old.isEmpty() && this.dice.oneIn(3);
 		if (disturbsSeeds) {
 			this.dice.runOneOf(this.faults::listStaleSeed, this::listForeignSeed,
-					() -> this.faults.replaceSeeds("nothing", List.of()),
-					() -> this.faults.failLookups(this.faults.anyLength()),
-					() -> this.faults.failLookups(this.faults.anyLength()));
+					() -> this.faults.replaceSeeds("nothing", List.of()), this.faults::failLookups,
+					this.faults::failLookups);
 		}
 		List<Instance> wave = this.deployment.start(count, settings);
 		List<SimulatedMember> starting = new ArrayList<>(wave.stream().map((instance) -> instance.member).toList());

@@ -29,7 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * <li>An instance with the right settings becomes ready. It may fail first only if a
  * fault lasts for the minute, or a misconfigured member was established before it. Its
  * supervisor then restarts it, and it serves once the fault has ended.
- * <li>A cold start whose sources answer takes at most 3 seconds more than the grace.
+ * <li>A cold start whose sources answer takes at most 3 seconds more than the grace, with
+ * each {@link Resolver} that allows a direct lookup.
  * <li>A plain application, which has neither a store nor jobs, never fails to start.
  * </ul>
  * And no instance does harm:

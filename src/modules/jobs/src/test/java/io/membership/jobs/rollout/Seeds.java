@@ -37,12 +37,22 @@ final class Seeds {
 
 	}
 
-	private static final String SERVICE_NAME = "orders.test";
+	/** What a starting member can tell about a failing source. */
+	enum Outage {
+
+		RECOGNIZED, INCONCLUSIVE, LIKE_A_MISSING_NAME
+
+	}
+
+	/** The endings of host names that the resolvers treat differently. */
+	static final List<String> DOMAINS = List.of(".test", ".cluster.local", "");
 
 	/** Enough for the members that start together. */
 	private static final int FUTURE_HOSTS = 6;
 
 	private final Source source;
+
+	private final Simulation simulation;
 
 	private final SimulatedNames names;
 
@@ -59,21 +69,50 @@ final class Seeds {
 
 	private boolean failing;
 
+	private Resolver resolver;
+
+	private String domain;
+
 	/** Must be created before the first member starts. */
 	Seeds(Simulation simulation, Source source) {
 		this.source = source;
 		this.names = new SimulatedNames(simulation::now);
-		InternalSimulation.of(simulation).resolveHostsWith(() -> {
+		this.simulation = simulation;
+		resolveWith(Resolver.DIRECT, DOMAINS.getFirst());
+	}
+
+	void resolveWith(Resolver resolver, String domain) {
+		this.resolver = resolver;
+		this.domain = domain;
+		InternalSimulation.of(this.simulation).resolveHostsWith(() -> {
 			SimulatedNames.Cache cache = this.names.newCache();
 			return (host) -> cache.resolve(updated(host));
-		}, (host) -> this.names.resolve(updated(host)));
+		}, resolver.over((host) -> this.names.resolve(updated(host))));
+	}
+
+	/** Returns whether a name that does not exist yet costs no more than the grace. */
+	boolean recognizesMissingNames() {
+		return !usesNames() || this.resolver != Resolver.SYSTEM_ONLY;
+	}
+
+	Outage outage() {
+		return !usesNames() ? Outage.RECOGNIZED : switch (this.resolver) {
+			case DIRECT, NO_UPSTREAM -> Outage.RECOGNIZED;
+			case SYSTEM_ONLY -> Outage.INCONCLUSIVE;
+			case DOCKER -> this.domain.isEmpty() ? Outage.LIKE_A_MISSING_NAME : Outage.INCONCLUSIVE;
+			case SYSTEMD_RESOLVED -> this.domain.equals(".test") ? Outage.RECOGNIZED : Outage.LIKE_A_MISSING_NAME;
+		};
+	}
+
+	private boolean usesNames() {
+		return this.source == Source.SERVICE || this.source == Source.HOSTS;
 	}
 
 	MemberlistConfig applyTo(MemberlistConfig config, InetSocketAddress self) {
 		return config.withSeeds((seeds) -> switch (this.source) {
 			case PROVIDER -> seeds.withProvider(() -> format(query().stream()));
 			case TABLE -> seeds.withProvider(new Table(self));
-			case SERVICE -> seeds.withAddresses(List.of(SERVICE_NAME + ":" + self.getPort()));
+			case SERVICE -> seeds.withAddresses(List.of(serviceName() + ":" + self.getPort()));
 			case HOSTS -> seeds.withAddresses(hostNames().map((host) -> host + ":" + self.getPort()).toList());
 		});
 	}
@@ -129,11 +168,15 @@ final class Seeds {
 		List<InetSocketAddress> all = List.copyOf(this.members.keySet());
 		return IntStream.range(0, all.size() + FUTURE_HOSTS)
 			.filter((host) -> host >= all.size() - FUTURE_HOSTS || isCurrent(all.get(host)))
-			.mapToObj(Seeds::hostName);
+			.mapToObj(this::hostName);
 	}
 
-	private static String hostName(int number) {
-		return "host-" + number + ".test";
+	private String serviceName() {
+		return "orders" + this.domain;
+	}
+
+	private String hostName(int number) {
+		return "host-" + number + this.domain;
 	}
 
 	/** Updates the records of a name before it is resolved. */
@@ -141,7 +184,7 @@ final class Seeds {
 		List<InetSocketAddress> all = List.copyOf(this.members.keySet());
 		this.names.set(host,
 				listed().stream()
-					.filter((address) -> host.equals(SERVICE_NAME) || host.equals(hostName(all.indexOf(address))))
+					.filter((address) -> host.equals(serviceName()) || host.equals(hostName(all.indexOf(address))))
 					.map(InetSocketAddress::getAddress)
 					.toList());
 		return host;
