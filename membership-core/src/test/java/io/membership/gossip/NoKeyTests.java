@@ -3,6 +3,7 @@ package io.membership.gossip;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -13,13 +14,18 @@ import ch.qos.logback.classic.Level;
 import io.membership.Addresses;
 import io.membership.ConfigException;
 import io.membership.Keyring;
+import io.membership.gossip.internal.Exposure;
 import io.membership.gossip.internal.node.GossipCore;
 import io.membership.internal.spi.InternalMemberlist;
+import io.membership.testing.JavaCommand;
 import io.membership.testing.RecordedLog;
+import io.membership.testing.TestProcess;
 import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -66,6 +72,17 @@ class NoKeyTests {
 			"'[::1]:7000 127.0.0.1:7001', 127.0.0.1" })
 	void loopbackSeedsLeadToALoopbackAddressOfTheirFamily(String seeds, String bound) {
 		assertThat(boundAddress(seeds(seeds.split(" ")).apply(CONFIG))).isEqualTo(address(bound));
+	}
+
+	@Test
+	@Tag("ci")
+	void ipv4SeedsOutweighTheJvmsPreferenceForIpv6(@TempDir Path folder) {
+		try (TestProcess program = TestProcess.start("member", folder.resolve("member.log"),
+				JavaCommand.of("-Djava.net.preferIPv6Addresses=true", "-cp", System.getProperty("java.class.path"),
+						PrintBindAddress.class.getName(), "127.0.0.1:7000"))) {
+			assertThat(program.awaitExit()).isZero();
+			assertThat(program.log()).contains("bound to 127.0.0.1");
+		}
 	}
 
 	@Test
@@ -162,6 +179,14 @@ class NoKeyTests {
 
 	private static InetAddress address(String literal) {
 		return Objects.requireNonNull(Addresses.literal(literal));
+	}
+
+	static final class PrintBindAddress {
+
+		static void main(String[] seeds) {
+			System.out.println("bound to " + Exposure.bindAddress(seeds(seeds).apply(CONFIG)).getHostAddress());
+		}
+
 	}
 
 }

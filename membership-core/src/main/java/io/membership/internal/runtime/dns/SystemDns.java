@@ -128,8 +128,7 @@ public final class SystemDns implements HostResolver {
 		if (search != null && search.endsWithin(SLOW) && search.hasReply()) {
 			return search.records();
 		}
-		throw new InconclusiveLookupException(new IOException(
-				host + " is unknown, or the name server has failed; the system's resolver reports both alike"));
+		throw new InconclusiveLookupException(new IOException(host + " is unknown, or the name server has failed"));
 	}
 
 	private List<String> preferNameServers(String host, PendingLookup<String> search) throws IOException {
