@@ -30,6 +30,7 @@ public final class CacheClock implements AopInfrastructureBean {
 
 	private final AtomicLong time = new AtomicLong();
 
+	@SuppressWarnings("ThreadLocalUsage") // Each member in a JVM has a separate clock.
 	private final ThreadLocal<@Nullable Unit> innermost = new ThreadLocal<>();
 
 	long now() {
