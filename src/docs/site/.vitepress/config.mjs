@@ -1,5 +1,5 @@
 // The pages are src/docs as they are. This file adds the navigation, and files beside the pages to which they link.
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, readdirSync, readFileSync } from 'node:fs'
 import { basename, dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitepress'
@@ -72,7 +72,6 @@ export default defineConfig({
     search: { provider: 'local' }
   },
   buildEnd({ outDir }) {
-    writeFileSync(join(outDir, 'index.html'), '<meta http-equiv="refresh" content="0; url=getting-started.html">')
     for (const file of files) {
       cpSync(join(root, file), join(outDir, 'files', file), { recursive: true })
     }
