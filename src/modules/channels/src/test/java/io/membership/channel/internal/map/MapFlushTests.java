@@ -59,10 +59,14 @@ class MapFlushTests {
 	@Test
 	void aStalledThirdMemberDoesNotHoldUpTheFlushOfDeferredWrites() {
 		Node healthy = holder("healthy");
-		blockPackets(holder("stalled"));
+		Node stalled = holder("stalled");
+		blockPackets(stalled);
 		this.writer.writeBurst();
 		this.world.await(this.writer.write("key"));
-		assertThat(healthy.has("key")).isTrue();
+		// The handover uses TCP, so either member can confirm it.
+		assertThat(List.of(healthy, stalled)).anyMatch((node) -> node.has("key"));
+		this.writer.member.crash();
+		this.world.await("the repair", () -> healthy.has("key"), MINUTE.multipliedBy(2));
 	}
 
 	@Test
@@ -159,9 +163,13 @@ class MapFlushTests {
 		Node silent = holder("silent");
 		Node newcomer = new Node("newcomer", this.writer);
 		this.world.advance(SECOND.multipliedBy(10));
-		silent.member.faults().pause();
 		if (failed) {
+			silent.member.faults().pause();
 			this.world.await("the failure", () -> this.writer.member.statusOf("silent") == MemberStatus.FAILED, MINUTE);
+		}
+		else {
+			// It acknowledges writes, but merges none.
+			silent.member.faults().stickBlocking(MINUTE.multipliedBy(5));
 		}
 		assertFlushWaitsForTheFetch(newcomer.beginSlowFetch());
 	}
