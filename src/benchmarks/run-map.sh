@@ -9,6 +9,7 @@
 #   records:ENTRIES:BYTES  a catch-up of records, of at least 55 bytes as JSON
 #   reads:ENTRIES
 #   writes:ENTRIES
+#   flushes:ENTRIES        put and flush, beside Hazelcast's IMap.set
 #   key                    encrypts our traffic in the rows that follow
 #
 # PAIRS      measured pairs of turns for each row (7)

@@ -78,6 +78,7 @@ final class HazelcastMaps implements MapLibrary {
 	@Override
 	public void destroy() {
 		if (this.map != null) {
+			instance().getMap(this.map.getName()).destroy();
 			this.map.destroy();
 			instance().getCluster().changeClusterState(ClusterState.ACTIVE);
 		}
@@ -91,6 +92,17 @@ final class HazelcastMaps implements MapLibrary {
 	@Override
 	public void put(String key, Object value, Duration timeToLive) {
 		map().put(key, value, timeToLive.toMillis(), TimeUnit.MILLISECONDS);
+	}
+
+	/** Only an {@code IMap} waits for a backup, by default for one. */
+	@Override
+	public void putDurably(String key, Object value) {
+		instance().getMap(map().getName()).set(key, value);
+	}
+
+	@Override
+	public void preload(String key, Object value) {
+		putDurably(key, value);
 	}
 
 	@Override

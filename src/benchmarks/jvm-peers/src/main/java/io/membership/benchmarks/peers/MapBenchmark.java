@@ -56,6 +56,8 @@ public final class MapBenchmark {
 			Result result = switch (words[0]) {
 				case "writes" ->
 					new Result(MapWrites.COLUMNS, new MapWrites(cluster).measure(entries, WARM_UP_PAIRS, pairs));
+				case "flushes" ->
+					new Result(MapFlushes.COLUMNS, new MapFlushes(cluster).measure(entries, WARM_UP_PAIRS, pairs));
 				case "reads" ->
 					new Result(MapReads.COLUMNS, new MapReads(cluster).measure(entries, WARM_UP_PAIRS, pairs));
 				case "strings", "records" -> new Result(MapCatchUps.COLUMNS, catchUps.measure(entries,

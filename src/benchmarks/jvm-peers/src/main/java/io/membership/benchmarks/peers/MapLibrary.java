@@ -33,6 +33,14 @@ interface MapLibrary {
 
 	void put(String key, Object value, Duration timeToLive);
 
+	/** Returns when the write would survive a crash of this member. */
+	void putDurably(String key, Object value);
+
+	/** Adds an entry to the map that {@link #putDurably} writes to. */
+	default void preload(String key, Object value) {
+		put(key, value);
+	}
+
 	@Nullable Object get(String key);
 
 	int size();

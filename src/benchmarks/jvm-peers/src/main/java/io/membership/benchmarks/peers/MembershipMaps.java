@@ -57,6 +57,12 @@ final class MembershipMaps implements MapLibrary {
 	}
 
 	@Override
+	public void putDurably(String key, Object value) {
+		map().put(key, value);
+		map().flush().join();
+	}
+
+	@Override
 	public @Nullable Object get(String key) {
 		return map().get(key);
 	}
