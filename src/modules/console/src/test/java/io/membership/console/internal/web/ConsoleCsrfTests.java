@@ -1,21 +1,16 @@
 package io.membership.console.internal.web;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 import io.membership.console.internal.history.HistoryEntry;
 import io.membership.console.internal.history.HistoryLifecycle;
-import io.membership.testing.Browser;
 import io.membership.testing.BrowserTab;
 import io.membership.testing.RequiresProgram;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -48,22 +43,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * original token and the cookies of earlier setups are outdated, as after a new login.
  */
 @RequiresProgram("chromium")
-class ConsoleCsrfTests {
-
-	private static Browser browser;
+class ConsoleCsrfTests extends BrowserTestSupport {
 
 	private final Map<String, String> notices = new TreeMap<>();
-
-	@BeforeAll
-	static void startTheBrowser(@TempDir Path folder) {
-		browser = new Browser(folder);
-		browser.start();
-	}
-
-	@AfterAll
-	static void closeTheBrowser() {
-		browser.close();
-	}
 
 	@Test
 	void anOperationRunsOnceWithEachServletSetup() {

@@ -3,8 +3,6 @@ package io.membership.console.internal.web;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,15 +10,10 @@ import java.util.stream.IntStream;
 
 import io.membership.console.internal.actuate.ClusterConsoleEndpoint.EndpointDescriptor;
 import io.membership.spring.internal.actuate.MemberDescriptor;
-import io.membership.testing.Browser;
 import io.membership.testing.BrowserTab;
 import io.membership.testing.RequiresProgram;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,37 +26,15 @@ import static org.assertj.core.api.Assertions.assertThat;
  * many members. Pictures of it are in {@code target/console}.
  */
 @RequiresProgram("chromium")
-class ConsolePageTests {
+class ConsolePageTests extends BrowserTestSupport {
 
 	private static final String AXE = "/META-INF/resources/webjars/axe-core/4.6.3/axe.min.js";
 
 	private static final List<String> VIEWS = List.of("overview", "members", "members/shop-3", "map", "timeline",
 			"services", "messages", "keys", "diagnosis");
 
-	private static Browser browser;
-
-	private ConsoleStub stub;
-
-	@BeforeAll
-	static void startTheBrowser(@TempDir Path folder) {
-		browser = new Browser(folder);
-		browser.start();
-	}
-
-	@AfterAll
-	static void closeTheBrowser() {
-		browser.close();
-	}
-
-	@BeforeEach
-	void startTheServer() {
-		this.stub = new ConsoleStub();
-	}
-
-	@AfterEach
-	void stopTheServer() {
-		this.stub.close();
-	}
+	@AutoClose
+	private final ConsoleStub stub = new ConsoleStub();
 
 	@ParameterizedTest
 	@CsvSource({ "390, 5, light", "390, 200, dark", "1280, 5, dark", "1280, 200, light" })
@@ -74,8 +45,7 @@ class ConsolePageTests {
 			page.await("document.querySelectorAll('.members tbody tr').length === " + Math.min(members, 100));
 			for (String view : VIEWS) {
 				open(page, view);
-				page.screenshot(Files.createDirectories(Path.of("target", "console"))
-					.resolve("%s-%s-%s-%s.png".formatted(view.replace('/', '-'), width, members, colorScheme)));
+				screenshot(page, "%s-%s-%s-%s.png".formatted(view.replace('/', '-'), width, members, colorScheme));
 				assertThat(page.evaluate("document.scrollingElement.scrollWidth").asInt()).as(view)
 					.isLessThanOrEqualTo(width);
 				assertThat(page.evaluate("""
@@ -231,11 +201,11 @@ class ConsolePageTests {
 	}
 
 	@Test
-	void theCacheTagIsHidden() throws IOException {
+	void theCacheTagIsHidden() {
 		this.stub.showMembers(3);
 		try (BrowserTab page = browser.open(this.stub.address() + "#members", 1280, 900, "light")) {
 			page.await("document.querySelectorAll('.members tbody tr').length === 3");
-			page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve("tags.png"));
+			screenshot(page, "tags.png");
 			for (String view : List.of("members/shop-2", "overview")) {
 				open(page, view);
 				page.await("document.querySelector('main').textContent.includes('role=')");
@@ -246,11 +216,11 @@ class ConsolePageTests {
 	}
 
 	@Test
-	void anInstanceOfAFailedMemberShowsWhyItIsCritical() throws IOException {
+	void anInstanceOfAFailedMemberShowsWhyItIsCritical() {
 		this.stub.showMembers(3);
 		try (BrowserTab page = browser.open(this.stub.address() + "#services", 1280, 900, "light")) {
 			page.await("document.querySelector('.actions button') !== null");
-			page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve("failed-member.png"));
+			screenshot(page, "failed-member.png");
 			assertThat(page
 				.evaluate("[...document.querySelectorAll('main .note')].map((it) => it.closest('tr').innerText).join()")
 				.asString()).containsSubsequence("shop-3", "critical", "its member has failed")
@@ -329,7 +299,7 @@ class ConsolePageTests {
 	}
 
 	@Test
-	void aPartitionIsSeenAsItHappens() throws IOException {
+	void aPartitionIsSeenAsItHappens() {
 		this.stub.showMembers(9);
 		try (BrowserTab page = browser.open(this.stub.address() + "#map", 1280, 900, "light")) {
 			page.await("document.querySelectorAll('.dot.alive').length === 6");
@@ -339,7 +309,7 @@ class ConsolePageTests {
 			}
 			this.stub.show(split);
 			page.await("document.querySelectorAll('.dot.suspect').length === 5");
-			page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve("partition.png"));
+			screenshot(page, "partition.png");
 			open(page, "timeline");
 			page.await("document.querySelectorAll('.mark.suspect').length >= 5");
 		}
@@ -390,7 +360,7 @@ class ConsolePageTests {
 		try (BrowserTab page = browser.open(this.stub.address() + "#services", 420, 900, "light")) {
 			page.await(
 					"document.querySelector('#health.passing') !== null && document.querySelector('.actions button') !== null");
-			page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve("failing-service.png"));
+			screenshot(page, "failing-service.png");
 			assertThat(page
 				.evaluate("['#health', 'main .head'].map((it) => document.querySelector(it).textContent).join()")
 				.asString()).isEqualTo("Members healthy,stock0 of 1 passing");
@@ -398,25 +368,25 @@ class ConsolePageTests {
 	}
 
 	@Test
-	void theNameInTheHeaderStaysOnOneLineOnAPhoneWhenTheMemberStops() throws IOException {
+	void theNameInTheHeaderStaysOnOneLineOnAPhoneWhenTheMemberStops() {
 		this.stub.showMembers(2);
 		try (BrowserTab page = browser.open(this.stub.address() + "#overview", 375, 700, "light")) {
 			page.await("document.querySelector('#self')?.textContent === '" + ConsoleStub.SELF + "'");
 			this.stub.close();
 			page.await("document.querySelector('#connection.lost') !== null");
-			page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve("stopped-on-a-phone.png"));
+			screenshot(page, "stopped-on-a-phone.png");
 			assertThat(page.evaluate("document.querySelector('#self').getClientRects().length").asInt()).isOne();
 		}
 	}
 
 	@Test
-	void theMapDistinguishesThePodsOfADeployment() throws IOException {
+	void theMapDistinguishesThePodsOfADeployment() {
 		this.stub.show(List.of(ConsoleStub.member(ConsoleStub.SELF, "alive", false, 1),
 				ConsoleStub.member("orders-orders-7d9f8b6c5d-x7k2p-7946", "alive", false, 2),
 				ConsoleStub.member("orders-orders-7d9f8b6c5d-m4qzt-7946", "alive", false, 3)));
 		try (BrowserTab page = browser.open(this.stub.address() + "#map", 1280, 900, "light")) {
 			page.await("document.querySelectorAll('.dot.alive').length === 2");
-			page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve("pods.png"));
+			screenshot(page, "pods.png");
 			assertThat(page
 				.evaluate("[...document.querySelectorAll('.dot.alive text')].map((it) => it.textContent).join()")
 				.asString()).contains("order", "x7k2p", "m4qzt");

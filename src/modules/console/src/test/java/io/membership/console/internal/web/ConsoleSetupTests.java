@@ -20,13 +20,10 @@ import io.membership.internal.netty.NettyTransportFactory;
 import io.membership.internal.runtime.Transport;
 import io.membership.internal.spi.TransportFactory;
 import io.membership.jobs.OnOwner;
-import io.membership.testing.Browser;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
 import io.membership.testing.TestApplications;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -55,11 +52,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The console in a browser, with different kinds of applications and clusters. */
 @Tag("slow")
 @RequiresProgram("chromium")
-class ConsoleSetupTests {
+class ConsoleSetupTests extends BrowserTestSupport {
 
 	private static final String JOB_ROWS = "[aria-label=Jobs] tbody tr";
-
-	private static Browser browser;
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of()
@@ -71,17 +66,6 @@ class ConsoleSetupTests {
 	private final TestApplications open = this.applications.withSources(OpenApplication.class);
 
 	private final PlainMembers members = new PlainMembers();
-
-	@BeforeAll
-	static void startTheBrowser(@TempDir Path folder) {
-		browser = new Browser(folder);
-		browser.start();
-	}
-
-	@AfterAll
-	static void closeTheBrowser() {
-		browser.close();
-	}
 
 	@AfterEach
 	void stopTheMembers() {

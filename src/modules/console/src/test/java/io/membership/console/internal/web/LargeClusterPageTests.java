@@ -1,47 +1,25 @@
 package io.membership.console.internal.web;
 
-import java.nio.file.Path;
 import java.util.List;
 
-import io.membership.testing.Browser;
 import io.membership.testing.BrowserTab;
 import io.membership.testing.RequiresProgram;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Counts the elements and the requests of a console that shows 1,000 members. */
 @RequiresProgram("chromium")
-class LargeClusterPageTests {
+class LargeClusterPageTests extends BrowserTestSupport {
 
 	private static final String LIST = "/actuator/cluster?member=shop-1";
 
 	private static final String SUMMARY = "/actuator/cluster?status=leaving&member=shop-1";
 
-	private static Browser browser;
-
+	@AutoClose
 	private final ConsoleStub stub = new ConsoleStub();
-
-	@BeforeAll
-	static void startTheBrowser(@TempDir Path folder) {
-		browser = new Browser(folder);
-		browser.start();
-	}
-
-	@AfterAll
-	static void closeTheBrowser() {
-		browser.close();
-	}
-
-	@AfterEach
-	void stopTheServer() {
-		this.stub.close();
-	}
 
 	@Test
 	void eachViewDrawsOnePageOfMembers() {

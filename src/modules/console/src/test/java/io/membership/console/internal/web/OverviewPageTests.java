@@ -1,22 +1,15 @@
 package io.membership.console.internal.web;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
 import io.membership.console.internal.history.ClusterHistory;
 import io.membership.spring.internal.actuate.ClusterDescriptor.BroadcastQueue;
-import io.membership.testing.Browser;
 import io.membership.testing.BrowserTab;
 import io.membership.testing.RequiresProgram;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,30 +17,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The overview in a browser. Screenshots are in {@code target/console}. */
 @RequiresProgram("chromium")
-class OverviewPageTests {
+class OverviewPageTests extends BrowserTestSupport {
 
-	private static Browser browser;
-
+	@AutoClose
 	private final ConsoleStub stub = new ConsoleStub();
 
-	@BeforeAll
-	static void startTheBrowser(@TempDir Path folder) {
-		browser = new Browser(folder);
-		browser.start();
-	}
-
-	@AfterAll
-	static void closeTheBrowser() {
-		browser.close();
-	}
-
-	@AfterEach
-	void stopTheServer() {
-		this.stub.close();
-	}
-
 	@Test
-	void aLostQuorumIsRedOnEveryPage() throws IOException {
+	void aLostQuorumIsRedOnEveryPage() {
 		show(5, 5);
 		this.stub.deviations.putAll(Map.of("shop-4", "pending", "shop-5", "unsupported"));
 		try (BrowserTab page = open("")) {
@@ -125,7 +101,7 @@ class OverviewPageTests {
 	}
 
 	@Test
-	void theArrivalTheMapsAndTheChannelsAreShown() throws IOException {
+	void theArrivalTheMapsAndTheChannelsAreShown() {
 		show(3, 3);
 		this.stub.arrival = "fetching";
 		this.stub.sections.put("maps", List.of(Map.of("name", "prices", "caughtUp", true, "entries", 120, "bytes",
@@ -186,16 +162,6 @@ class OverviewPageTests {
 
 	private BrowserTab open(String fragment) {
 		return browser.open(this.stub.address() + fragment, 1280, 900, "light");
-	}
-
-	private static void awaitText(BrowserTab page, String selector, String... texts) {
-		for (String text : texts) {
-			page.await("document.querySelector('" + selector + "')?.textContent.includes('" + text + "')");
-		}
-	}
-
-	private static void screenshot(BrowserTab page, String name) throws IOException {
-		page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve(name));
 	}
 
 }

@@ -1,21 +1,14 @@
 package io.membership.console.internal.web;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.console.internal.actuate.ClusterConsoleEndpoint.EndpointDescriptor;
-import io.membership.testing.Browser;
 import io.membership.testing.BrowserTab;
 import io.membership.testing.RequiresProgram;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 import static io.membership.testing.Eventually.eventually;
@@ -25,30 +18,13 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What all views share: the freshness of the data, the URL, the tag syntax and the focus.
  */
 @RequiresProgram("chromium")
-class PageStateTests {
+class PageStateTests extends BrowserTestSupport {
 
-	private static Browser browser;
-
+	@AutoClose
 	private final ConsoleStub stub = new ConsoleStub();
 
-	@BeforeAll
-	static void startTheBrowser(@TempDir Path folder) {
-		browser = new Browser(folder);
-		browser.start();
-	}
-
-	@AfterAll
-	static void closeTheBrowser() {
-		browser.close();
-	}
-
-	@AfterEach
-	void stopTheServer() {
-		this.stub.close();
-	}
-
 	@Test
-	void aFrozenMemberIsReportedWithTheAgeOfItsDataUntilItContinues() throws IOException {
+	void aFrozenMemberIsReportedWithTheAgeOfItsDataUntilItContinues() {
 		this.stub.findings = false;
 		try (BrowserTab page = open(2, "overview")) {
 			awaitText(page, "#health", "Members healthy");
@@ -203,7 +179,7 @@ class PageStateTests {
 	}
 
 	@Test
-	void aLongNameFitsOnAPhoneInEachView() throws IOException {
+	void aLongNameFitsOnAPhoneInEachView() {
 		String name = "n".repeat(200);
 		this.stub.show(List.of(ConsoleStub.member(ConsoleStub.SELF, "alive", false, 1),
 				ConsoleStub.member(name, "alive", false, 2)));
@@ -295,16 +271,8 @@ class PageStateTests {
 			.toList();
 	}
 
-	private static void awaitText(BrowserTab page, String selector, String text) {
-		page.await("document.querySelector('" + selector + "')?.textContent.includes('" + text + "')");
-	}
-
 	private static void awaitFocus(BrowserTab page, String selector) {
 		page.await("document.activeElement.matches('" + selector + "')");
-	}
-
-	private static void screenshot(BrowserTab page, String name) throws IOException {
-		page.screenshot(Files.createDirectories(Path.of("target", "console")).resolve(name));
 	}
 
 }

@@ -8,7 +8,6 @@ import java.util.Map;
 
 import io.membership.cluster.Cluster;
 import io.membership.testing.ApplicationProcess;
-import io.membership.testing.Browser;
 import io.membership.testing.Eventually;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.SerfAgent;
@@ -30,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * restart. They share one cluster, and remove the members that they add.
  */
 @RequiresProgram("chromium")
-class RunningConsoleTests {
+class RunningConsoleTests extends BrowserTestSupport {
 
 	private static final String LONG_NAME = "w".repeat(200);
 
@@ -41,8 +40,6 @@ class RunningConsoleTests {
 	private static final Map<String, Object> properties = new HashMap<>(Map.of("membership.node-name", "shop-1",
 			"management.endpoints.access.default", "unrestricted", "management.endpoints.web.exposure.include",
 			"cluster,clusterconsole,clusterdiagnosis,clusterkeys"));
-
-	private static Browser browser;
 
 	private static ApplicationProcess shop;
 
@@ -55,8 +52,6 @@ class RunningConsoleTests {
 		shop = new ApplicationProcess(folder, "shop-1", OpenApplication.class.getName(),
 				System.getProperty("java.class.path"), properties);
 		shop.launch();
-		browser = new Browser(folder);
-		browser.start();
 		shop.awaitReady();
 		seed = join("db-1", Map.of("zone", "eu-1", "role", "db"));
 		join("db-2", Map.of("zone", "eu-10", "role", "db"));
@@ -68,7 +63,6 @@ class RunningConsoleTests {
 	static void stopTheCluster() {
 		members.close();
 		shop.close();
-		browser.close();
 	}
 
 	@AfterEach
