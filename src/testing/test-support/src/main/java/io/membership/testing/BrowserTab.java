@@ -34,6 +34,10 @@ public final class BrowserTab implements WebSocket.Listener, AutoCloseable {
 
 	private int lastCallId;
 
+	private double mouseX;
+
+	private double mouseY;
+
 	private BrowserTab() {
 	}
 
@@ -92,6 +96,23 @@ public final class BrowserTab implements WebSocket.Listener, AutoCloseable {
 		callDevTools("Input.dispatchKeyEvent", parameters);
 		callDevTools("Input.dispatchKeyEvent",
 				Map.of("type", "keyUp", "key", key, "code", key, "windowsVirtualKeyCode", code));
+	}
+
+	/** Presses the left mouse button at a point of the window, in CSS pixels. */
+	public void pressMouse(double x, double y) {
+		this.mouseX = x;
+		this.mouseY = y;
+		dispatchMouseEvent("mousePressed");
+	}
+
+	/** Releases the left mouse button where it was pressed. */
+	public void releaseMouse() {
+		dispatchMouseEvent("mouseReleased");
+	}
+
+	private void dispatchMouseEvent(String type) {
+		callDevTools("Input.dispatchMouseEvent",
+				Map.of("type", type, "x", this.mouseX, "y", this.mouseY, "button", "left", "clickCount", 1));
 	}
 
 	/** Selects this tab, which hides the others. */

@@ -16,6 +16,9 @@ export const balancing = {several: false, movedFrom: null};
 /** When each of the other members last answered. */
 const others = new Map();
 
+/** Whether a member has stopped answering at this address. If it is frozen, a balancer keeps giving it requests. */
+let lostOne = false;
+
 /** Two processes can have the same name for a while. The page would otherwise alternate between them. */
 const earlierRuns = new Set();
 
@@ -55,19 +58,29 @@ export function heard(sender) {
 
 /** Returns the number of members that have recently answered at this address. */
 export function answering() {
-  others.forEach((at, name) => Date.now() - at > REMEMBERED_MILLIS && others.delete(name));
+  others.forEach((at, name) => Date.now() - at > REMEMBERED_MILLIS && forget(name));
   return others.size + 1;
+}
+
+function forget(name) {
+  others.delete(name);
+  lostOne = true;
+}
+
+/** Returns the number of members that a request may reach, whether they answer or not. */
+export function targets() {
+  return answering() + Number(lostOne);
 }
 
 /** Extends a time limit for the detours through other members. */
 export function withDetours(millis) {
-  return millis * (1 + Math.log2(answering()));
+  return millis * (1 + Math.log2(targets()));
 }
 
 /** Calls attempt(round) until it has a result. Returns null if it has none after a bounded number of attempts, or in time. */
 export async function seek(attempt, limit) {
   const begunAt = Date.now();
-  for (let round = 0; round < ATTEMPTS_PER_MEMBER * answering() && Date.now() - begunAt < limit; round++) {
+  for (let round = 0; round < ATTEMPTS_PER_MEMBER * targets() && Date.now() - begunAt < limit; round++) {
     const result = await attempt(round);
     if (result) {
       return result;
@@ -103,6 +116,7 @@ export function pin(sender) {
   } else if (pinned) {
     Object.assign(balancing, {several: false, movedFrom: pinned.name});
     others.clear();
+    lostOne = true;
   }
   pinned = sender;
   missedSince = 0;

@@ -1,6 +1,6 @@
 // Client for the actuator endpoints. All URLs are relative to this page, so that it works behind a reverse proxy.
 
-import {answering, heard, isRestarted, isSame, missed, pin, pinned, required, seek, senderOf} from './affinity.js';
+import {answering, heard, isRestarted, isSame, missed, pin, pinned, required, seek, senderOf, targets} from './affinity.js';
 
 const LIMIT_MILLIS = 30000;
 const SETTINGS_MILLIS = 10000;
@@ -219,7 +219,7 @@ async function fetchFrom(member, url, {anyRun = false, patience = ATTEMPT_MILLIS
   let problem = null;
   let failures = 0;
   const response = await seek(async () => {
-    const wait = answering() > 1 ? patience * (1 + failures / 4) : limit;
+    const wait = targets() > 1 ? patience * (1 + failures / 4) : limit;
     const result = await send(url, {...options, limit}, wait).catch((error) => error);
     if (result instanceof Refused) {
       options.signal?.throwIfAborted();

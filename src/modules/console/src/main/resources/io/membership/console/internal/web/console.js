@@ -20,11 +20,17 @@ import * as timeline from './timeline.js';
 
 const VIEWS = new Map(Object.entries({overview, members, map, timeline, services, messages, keys, diagnosis}));
 const AGE_MILLIS = 1000;
+const LONGEST_CLICK_MILLIS = 2000;
+const RELEASE_MILLIS = 50;
 
 const main = document.getElementById('main');
 
 /** The ID of the view on the page, the permissions that it was built for, and its module unless it is unavailable. */
 let current = null;
+
+/** Since when a click has delayed the update of the view, or zero, and the timer that tries again. */
+let delayedSince = 0;
+let retry = 0;
 
 function draw() {
   keepingSelection(() => keepingFocus(() => {
@@ -34,9 +40,20 @@ function draw() {
     showHeader();
     showAffinity();
     showFreshness();
-    current?.view?.update();
+    updateView();
     showSending(main);
   }));
+}
+
+/** Waits for the end of a click, which the browser drops if the pressed element is replaced. */
+function updateView() {
+  clearTimeout(retry);
+  delayedSince = main.querySelector(':active') ? delayedSince || Date.now() : 0;
+  if (delayedSince && Math.abs(Date.now() - delayedSince) < LONGEST_CLICK_MILLIS) {
+    retry = setTimeout(draw, RELEASE_MILLIS);
+  } else {
+    current?.view?.update();
+  }
 }
 
 function open(id) {

@@ -20,16 +20,13 @@ export function show(root) {
 
 export function update() {
   const answer = diagnosisFeed.value;
-  setText(parts.summary, diagnosisFeed.problem ?? summary(answer));
+  setText(parts.summary, answer ? diagnosisFeed.problem ?? summary(answer) : diagnosisFeed.placeholder('Trying the seeds, which takes up to five seconds\u2026'));
   setText(parts.asOf, asOf(diagnosisFeed));
   parts.again.ariaDisabled = diagnosisFeed.loading;
   list(parts.result, answer ? [{key: 'result', version: JSON.stringify(answer), render: () => el('div', {class: 'stack'}, sections(answer))}] : []);
 }
 
 function summary(answer) {
-  if (!answer) {
-    return 'Trying the seeds, which takes up to five seconds\u2026';
-  }
   return answer.findings.length ? count(answer.findings.length, 'finding') : 'No problem found';
 }
 

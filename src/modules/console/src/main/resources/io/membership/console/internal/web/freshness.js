@@ -1,6 +1,6 @@
 // Decides whether the data on the page is current. A heartbeat detects a silent or restarted member, and all polled data comes from feeds.
 
-import {balancing, pinned, withDetours} from './affinity.js';
+import {pinned, targets, withDetours} from './affinity.js';
 import {connect} from './api.js';
 
 const TICK_MILLIS = 200;
@@ -49,7 +49,7 @@ export class Feed {
   value = null;
   problem = null;
 
-  /** Whether the value dates from before an absence of the page. */
+  /** Whether the value dates from before an absence of the page or a loss of contact. */
   outdated = false;
   loadedAt = 0;
   askedAt = 0;
@@ -70,6 +70,12 @@ export class Feed {
     return this.#request !== null || this.#urgent;
   }
 
+  /** Returns what to show instead of a missing value: why it cannot be loaded, or otherwise the given text. */
+  placeholder(text) {
+    const problem = contact.problem ?? this.problem;
+    return problem ? `Nothing could be loaded. ${problem}` : text;
+  }
+
   /** Reloads without waiting for the interval. */
   refresh() {
     this.#urgent = true;
@@ -84,7 +90,7 @@ export class Feed {
     this.retry();
   }
 
-  /** Reloads after an absence of the page. */
+  /** Reloads after an absence of the page or a loss of contact. */
   resume() {
     this.outdated = this.value !== null;
     this.retry();
@@ -183,7 +189,7 @@ async function heartbeat() {
 
 /** Behind a load balancer, a heartbeat can get stuck at a frozen member while the page's own answers other requests. */
 function lose(problem, begunAt) {
-  if (!balancing.several || !feeds.some((feed) => feed.loadedAt > begunAt)) {
+  if (targets() === 1 || !feeds.some((feed) => feed.loadedAt > begunAt)) {
     contact.problem = problem;
     changed();
   }
@@ -199,7 +205,7 @@ function hear({startedAt, now}) {
     feeds.forEach((feed) => feed.reset());
     restartListeners.forEach((listener) => listener());
   } else if (returned) {
-    feeds.forEach((feed) => feed.retry());
+    feeds.forEach((feed) => feed.resume());
   }
   pollFeeds();
   changed();

@@ -37,7 +37,7 @@ export function isLive() {
 
 /** Returns why the events may be incomplete, or null if they are complete. */
 export function historyProblem() {
-  return feed.problem ? `The history is unavailable. ${feed.problem}` : feed.value ? null : 'Loading the history\u2026';
+  return feed.problem ? `The history is unavailable. ${feed.problem}` : feed.value ? null : feed.placeholder('Loading the history\u2026');
 }
 
 /** Returns whether the events could not be loaded. */

@@ -43,9 +43,6 @@ function isPlaintext({answers, messages}) {
 }
 
 function summary(answer) {
-  if (!answer) {
-    return 'Asking all members\u2026';
-  }
   if (isPlaintext(answer)) {
     return 'The cluster is not encrypted. Members take their first key from membership.encryption.keys when they start.';
   }
@@ -54,7 +51,7 @@ function summary(answer) {
 
 function showKeys(answer) {
   const keys = answer?.keys ?? [];
-  setText(parts.summary, keysFeed.problem ?? summary(answer));
+  setText(parts.summary, answer ? keysFeed.problem ?? summary(answer) : keysFeed.placeholder('Asking all members\u2026'));
   setText(parts.asOf, asOf(keysFeed));
   parts.table.hidden = keys.length === 0;
   parts.rotation.hidden = !can('clusterkeys', 'POST') || (answer ? isPlaintext(answer) : !keysFeed.problem);

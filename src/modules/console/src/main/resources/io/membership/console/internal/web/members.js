@@ -7,7 +7,7 @@ import {eventHistory, historyProblem, isHistoryUnavailable} from './history.js';
 import {operate} from './operations.js';
 import {choice, memberHref, parameter, route, setParameter} from './route.js';
 import {condition, servicesFeed} from './services.js';
-import {isMessage, natural, refreshSoon, store} from './store.js';
+import {clusterFeed, isMessage, natural, refreshSoon, store} from './store.js';
 import {formatTag, hasTags, parseTags, tagsOf} from './tags.js';
 import {eventItems} from './timeline.js';
 
@@ -28,6 +28,9 @@ const COLUMNS = [
 ];
 
 const DEFAULT_ORDER = 'state';
+
+/** The properties of a member that can be searched like tags. */
+const FIELDS = ['name', 'status', 'address'];
 
 let parts = null;
 
@@ -72,20 +75,32 @@ export function tagPairs(member) {
   return tagsOf(member).map(([name, value]) => el('span', {class: 'pair'}, el('span', {class: 'key'}, `${name}=`), value));
 }
 
-/** Tags must match exactly, and each other word must be the status or occur in the name, the address or a tag. A name may itself look like a tag. */
+function isField(name) {
+  return FIELDS.includes(name.toLowerCase());
+}
+
+/** A member may also have a tag with the name of a field. */
+function matches(member, [name, value]) {
+  return hasTags(member, [[name, value]]) || (isField(name) && member[name.toLowerCase()] === value);
+}
+
+/** Tags and fields must match exactly, and each other word must be the status or occur in the name, the address or a tag. A name may itself look like a tag. */
 function search(text) {
   const {tags, words} = parseTags(text, store.members);
   const contains = (member, word) => member.status === word
     || [member.name, member.address, ...tagsOf(member).flat()].some((it) => readable(it).toLowerCase().includes(word));
   return store.members.filter((member) => member.name === text.trim()
-    || (hasTags(member, tags) && words.every((word) => contains(member, readable(word).toLowerCase()))));
+    || (tags.every((tag) => matches(member, tag)) && words.every((word) => contains(member, readable(word).toLowerCase()))));
 }
 
 function explainNoMatch(text, found) {
   if (found.length > 0) {
     return `The filter hides ${count(found.length, 'member')} with another status.`;
   }
-  const unknown = parseTags(text, store.members).tags.find((tag) => !store.members.some((member) => hasTags(member, [tag])));
+  const unknown = parseTags(text, store.members).tags.find((tag) => !store.members.some((member) => matches(member, tag)));
+  if (unknown && isField(unknown[0])) {
+    return `No member has the ${unknown[0].toLowerCase()} ${unknown[1]}. It must match exactly; leave out ${unknown[0]}= to search for part of a name or an address.`;
+  }
   return unknown ? `No member has the tag ${formatTag(unknown)}. A tag must match exactly; leave out its name to search for part of a value.`
     : 'Each word must be a status, or part of a name, an address or a tag.';
 }
@@ -125,8 +140,9 @@ function showList() {
   showCounts(found, status);
   showOrder(order());
   list(parts.body, page.map(row));
-  parts.empty.hidden = members.length > 0 || !store.cluster;
-  setText(parts.empty, parts.empty.hidden ? '' : `No member matches. ${explainNoMatch(parameter('q'), found)}`);
+  parts.empty.hidden = members.length > 0;
+  setText(parts.empty, parts.empty.hidden ? '' : store.cluster ? `No member matches. ${explainNoMatch(parameter('q'), found)}`
+    : clusterFeed.placeholder('Loading the members\u2026'));
   const known = new Set(page.flatMap((member) => tagsOf(member).map(formatTag)));
   list(parts.known, [...known].sort().slice(0, 50).map((tag) => ({key: tag, version: '', render: () => el('option', {value: tag})})));
 }
@@ -140,7 +156,7 @@ function showOrder({column, up}) {
 
 function showCounts(found, chosen) {
   const number = (state) => found.filter((member) => state === 'all' || member.status === state).length;
-  const states = ['all', ...STATES.filter((state) => state === 'alive' || state === chosen || number(state) > 0)];
+  const states = store.cluster ? ['all', ...STATES.filter((state) => state === 'alive' || state === chosen || number(state) > 0)] : [];
   list(parts.counts, states.map((state) => ({key: state, version: `${number(state)} ${chosen === state}`,
     render: () => el('button', {type: 'button', class: `chip ${state}`, 'aria-pressed': String(chosen === state),
       click: () => setParameter('status', state === 'all' ? '' : state)}, el('b', {}, number(state)), ` ${state}`)})));

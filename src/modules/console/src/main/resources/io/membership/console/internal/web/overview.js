@@ -80,7 +80,7 @@ function quorum() {
 function agreement() {
   const label = 'Agreement';
   if (overviewFeed.problem || !overviewFeed.value?.agreement) {
-    return {label, level: 'plain', value: overviewFeed.problem ? 'Unknown' : 'Checking', note: overviewFeed.problem ?? 'Comparing the member lists'};
+    return {label, level: 'plain', value: overviewFeed.problem ? 'Unknown' : 'Checking', note: overviewFeed.problem ?? overviewFeed.placeholder('Comparing the member lists')};
   }
   const [agree, differ, silent, pending, unsupported] = ['agrees', 'differs', 'silent', 'pending', 'unsupported'].map((state) => viewsThat(state).length);
   const failed = store.members.filter(({status}) => status === 'failed').length;

@@ -1,6 +1,6 @@
 import {pinned} from './affinity.js';
 import {can, get, post} from './api.js';
-import {address, badge, el, list, memberLink, pager} from './dom.js';
+import {address, badge, el, list, memberLink, pager, setText} from './dom.js';
 import {Feed} from './freshness.js';
 import {operate} from './operations.js';
 import {route} from './route.js';
@@ -25,7 +25,7 @@ export const feeds = [servicesFeed];
 
 export function show(root) {
   parts = {stale: el('p', {class: 'hint', hidden: true}, 'This member cannot reach some others, so it may show an old state.'),
-    services: el('div', {class: 'stack'}), empty: el('p', {class: 'card empty', hidden: true}, 'No member runs a service.'), pages: pager()};
+    services: el('div', {class: 'stack'}), empty: el('p', {class: 'card empty', hidden: true}), pages: pager()};
   root.append(parts.stale, parts.pages.node, parts.services, parts.empty);
   servicesFeed.reset();
 }
@@ -33,7 +33,8 @@ export function show(root) {
 export function update() {
   const {services = [], stale = false} = servicesFeed.value?.catalog ?? {};
   parts.stale.hidden = !stale;
-  parts.empty.hidden = !servicesFeed.value || services.length > 0;
+  parts.empty.hidden = services.length > 0;
+  setText(parts.empty, servicesFeed.value ? 'No member runs a service.' : servicesFeed.placeholder('Loading the services\u2026'));
   draw(services);
 }
 

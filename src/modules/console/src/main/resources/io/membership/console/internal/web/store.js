@@ -1,7 +1,7 @@
 // Client-side cluster state. The events of the history update it immediately. The member list is reloaded after changes, less often the longer it is.
 
 import {can, get, overview} from './api.js';
-import {changed, Feed, onRestart} from './freshness.js';
+import {changed, contact, Feed, onChange, onRestart} from './freshness.js';
 import {isLive, onEvent} from './history.js';
 
 const SLOW_MILLIS = 5000;
@@ -105,7 +105,7 @@ function isListDue() {
 }
 
 async function loadCluster() {
-  if (!isListDue()) {
+  if (!isListDue() && !clusterFeed.problem) {
     // The endpoint always lists members, so a summary asks for the rarest status.
     return {...await get('cluster', '', {status: 'leaving'}), members: null};
   }
@@ -156,6 +156,8 @@ onEvent((event) => {
   }
   showSoon();
 });
+// After an outage, a summary would make the old list look current, although events may be missing.
+onChange(() => urgent ||= contact.problem !== null);
 onRestart(() => {
   Object.assign(store, {cluster: null, members: [], consoles: new Map(), lossAt: 0, unchanged: new Set()});
   byName = new Map();

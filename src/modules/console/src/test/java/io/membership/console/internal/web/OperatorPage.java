@@ -1,9 +1,5 @@
 package io.membership.console.internal.web;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -93,6 +89,18 @@ final class OperatorPage implements AutoCloseable {
 		this.tab.press(key);
 	}
 
+	/** Presses the mouse button on the first element that matches, and holds it. */
+	void pressMouse(String selector) {
+		JsonNode box = call("(selector) => document.querySelector(selector).getBoundingClientRect().toJSON()",
+				selector);
+		this.tab.pressMouse(box.path("x").asDouble() + box.path("width").asDouble() / 2,
+				box.path("y").asDouble() + box.path("height").asDouble() / 2);
+	}
+
+	void releaseMouse() {
+		this.tab.releaseMouse();
+	}
+
 	/** Replaces the text of a field. */
 	void type(String selector, String text) {
 		focus(selector, "");
@@ -157,7 +165,7 @@ final class OperatorPage implements AutoCloseable {
 	void assertFits(String pictureName, int... widths) {
 		for (int width : widths) {
 			resize(width);
-			this.tab.screenshot(pictureFolder().resolve(pictureName + "-" + width + ".png"));
+			BrowserTestSupport.screenshot(this.tab, pictureName + "-" + width + ".png");
 			eventually(() -> assertThat(this.tab.evaluate("document.scrollingElement.scrollWidth").asInt())
 				.as("the width of %s", pictureName)
 				.isLessThanOrEqualTo(width));
@@ -174,15 +182,6 @@ final class OperatorPage implements AutoCloseable {
 	@Override
 	public void close() {
 		this.tab.close();
-	}
-
-	private static Path pictureFolder() {
-		try {
-			return Files.createDirectories(Path.of("target", "console"));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
 	}
 
 }

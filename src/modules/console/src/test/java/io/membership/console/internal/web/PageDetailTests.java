@@ -1,6 +1,5 @@
 package io.membership.console.internal.web;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -9,13 +8,11 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.jobs.internal.actuate.JobsEndpointContributor.QuorumDescriptor;
 import io.membership.spring.internal.actuate.MemberDescriptor;
-import io.membership.testing.Browser;
 import io.membership.testing.RequiresProgram;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static io.membership.console.internal.web.OperatorPage.MEMBER_NAMES;
 import static io.membership.console.internal.web.OperatorPage.SEARCH;
@@ -24,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** How the page lays out, words and searches what it shows. */
 @RequiresProgram("chromium")
-class PageDetailTests {
+class PageDetailTests extends BrowserTestSupport {
 
 	/** Returns the tags, ports and IPv4 addresses that take more than one line. */
 	private static final String BROKEN_WORDS = """
@@ -42,22 +39,9 @@ class PageDetailTests {
 				return broken;
 			}""";
 
-	private static Browser browser;
-
 	private final ConsoleStub stub = new ConsoleStub();
 
 	private OperatorPage page;
-
-	@BeforeAll
-	static void startTheBrowser(@TempDir Path folder) {
-		browser = new Browser(folder);
-		browser.start();
-	}
-
-	@AfterAll
-	static void closeTheBrowser() {
-		browser.close();
-	}
 
 	@AfterEach
 	void closeThePageAndTheServer() {
@@ -125,6 +109,93 @@ class PageDetailTests {
 		assertThat(search("team=a b")).containsExactly("shop-1");
 		assertThat(search("team=c d")).containsExactly("shop-3");
 		assertThat(search("left")).containsExactly("shop-3");
+	}
+
+	@Test
+	void theSearchMatchesTheStatusTheNameAndTheAddressLikeTags() {
+		this.stub.show(List.of(member("shop-1", "alive", Map.of("zone", "a")),
+				member("shop-10", "alive", Map.of("status", "canary", "name", "blue")),
+				member("shop-3", "failed", Map.of("zone", "a"))));
+		open("#members");
+		assertThat(search("status=alive")).containsExactly("shop-1", "shop-10");
+		Map.of("name=shop-1", "shop-1", "Status=failed", "shop-3", "zone=a status=alive", "shop-1",
+				"address=10.20.0.3:7946 name=shop-10", "shop-10", "status=canary", "shop-10", "name=blue", "shop-10")
+			.forEach((text, name) -> assertThat(search(text)).as(text).containsExactly(name));
+		assertThat(search("name=shop")).isEmpty();
+		assertThat(this.page.text(".empty")).contains("No member has the name shop.");
+		assertThat(search("constructor=x")).isEmpty();
+		assertThat(this.page.text(".empty")).contains("No member has the tag constructor=x.");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "members, tbody a.name", "map, .dot.failed rect" })
+	void aClickSurvivesAnUpdateWhileTheButtonIsDown(String view, String target) {
+		this.stub.show(List.of(member("shop-1", "alive", Map.of()), member("shop-2", "failed", Map.of())));
+		open("#" + view);
+		// on a busy machine, this banner would move the target
+		this.page.call("() => document.querySelector('#freshness').style.display = 'none'");
+		this.page.call("() => { window.now = Date.now(); Date.now = () => now; }");
+		this.page.pressMouse(target);
+		this.page.call("() => import('./freshness.js').then(({changed}) => { now += 1000; changed(); })");
+		this.page.releaseMouse();
+		assertThat(this.page.fragment()).isEqualTo("#members/shop-2");
+		this.page.awaitText(".detail h2", "shop-2");
+	}
+
+	@Test
+	void aButtonThatStaysDownDoesNotStopTheUpdates() {
+		this.stub.showMembers(1);
+		this.stub.jobsModule = false;
+		open("#members");
+		this.page.pressMouse(MEMBER_NAMES);
+		this.stub.showMembers(2);
+		this.page.awaitTexts(MEMBER_NAMES, "shop-1", "shop-2");
+	}
+
+	@Test
+	void theExplanationOfOldDataStaysInViewOnAScrolledPage() {
+		this.stub.showMembers(40);
+		open("#members");
+		this.page.resize(OperatorPage.PHONE);
+		this.page.call("() => scrollTo(0, 600)");
+		this.stub.running = new CompletableFuture<>();
+		this.page.awaitText("#freshness", "This page shows what shop-1 reported");
+		for (int width : List.of(OperatorPage.PHONE, OperatorPage.DESKTOP)) {
+			this.page.assertFits("frozen-and-scrolled", width);
+			assertThat(this.page.call("""
+					() => {
+						const {x, y, width, height} = document.querySelector('#freshness').getBoundingClientRect();
+						return scrollY > 200 && document.elementFromPoint(x + width / 2, y + height / 2)?.id;
+					}""").asString("")).as("at %d", width).isEqualTo("freshness");
+		}
+	}
+
+	@Test
+	void aViewWithoutDataSaysThatTheMemberCannotBeReached() {
+		this.stub.showMembers(2);
+		this.stub.broken = "clusterdiagnosis";
+		open("#members");
+		this.stub.close();
+		this.page.awaitTexts("#connection", "Disconnected");
+		for (String view : List.of("Services", "Keys")) {
+			this.page.showView(view);
+			assertThat(this.page.text("main")).contains("Nothing could be loaded.").doesNotContain("Asking");
+			this.page.assertFits("disconnected-" + view);
+		}
+		this.page.showView("Diagnosis");
+		assertThat(this.page.text("main")).contains("Nothing could be loaded.");
+	}
+
+	@Test
+	void membersThatAreNotLoadedAreNotCountedAsNone() {
+		this.stub.showMembers(2);
+		this.stub.broken = "cluster";
+		this.page = OperatorPage.open(browser, this.stub.port(), "#members");
+		this.page.awaitText("#freshness", "status 500");
+		assertThat(this.page.text("main")).contains("Nothing could be loaded.").doesNotContain("0 all");
+		this.stub.broken = "";
+		this.page.awaitTexts(".chip", "2 all", "2 alive");
+		assertThat(this.page.texts(".empty")).isEmpty();
 	}
 
 	@Test

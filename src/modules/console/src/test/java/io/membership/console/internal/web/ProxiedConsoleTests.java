@@ -1,27 +1,28 @@
 package io.membership.console.internal.web;
 
 import java.io.IOException;
-import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 
+import io.membership.console.internal.history.ClusterHistory;
 import io.membership.console.internal.history.HistoryEntry;
 import io.membership.console.internal.history.HistoryLifecycle;
-import io.membership.testing.Browser;
+import io.membership.spring.internal.actuate.MemberDescriptor;
 import io.membership.testing.LoadBalancer;
 import io.membership.testing.LoadBalancer.Unit;
 import io.membership.testing.RequiresProgram;
 import io.membership.testing.TestApplications;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -35,11 +36,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The console behind load balancers, and behind proxies that lose responses. */
 @RequiresProgram("chromium")
-class ProxiedConsoleTests {
+class ProxiedConsoleTests extends BrowserTestSupport {
 
 	private static final String HEARTBEAT = "GET /actuator/clusterconsole ";
 
-	private static Browser browser;
+	/**
+	 * Makes the page's time pass eight times as fast until it moves, and records whether
+	 * each read for another member has ended. The limit of 30 seconds never expires.
+	 */
+	private static final String HURRY_UNTIL_THE_MOVE = """
+			() => {
+				const [now, schedule, timeout, send] = [Date.now, setTimeout, AbortSignal.timeout, fetch];
+				window.reads = [];
+				const speed = () => reads.length ? 1 : 8;
+				let [real, shown] = [now(), now()];
+				Date.now = () => shown += (-real + (real = now())) * speed();
+				window.setTimeout = (task, millis = 0, ...rest) => millis < 30000 && schedule(task, millis / speed(), ...rest);
+				AbortSignal.timeout = (millis) => millis < 30000 ? timeout.call(AbortSignal, millis) : new AbortController().signal;
+				window.fetch = (url, options) => {
+					const read = /member=(?!shop-1)/.test(url) ? reads.push(false) : 0;
+					return send(url, options).finally(() => read && (reads[read - 1] = true));
+				};
+			}""";
 
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(SessionApplication.class)
@@ -56,17 +74,6 @@ class ProxiedConsoleTests {
 	private LoadBalancer balancer;
 
 	private OperatorPage page;
-
-	@BeforeAll
-	static void startTheBrowser(@TempDir Path folder) {
-		browser = new Browser(folder);
-		browser.start();
-	}
-
-	@AfterAll
-	static void closeTheBrowser() {
-		browser.close();
-	}
 
 	@AfterEach
 	void closeThePageAndTheServers() throws IOException {
@@ -133,6 +140,91 @@ class ProxiedConsoleTests {
 		this.page.awaitTexts(OperatorPage.MEMBER_NAMES, "shop-1");
 		assertThat(this.third.changes).isEmpty();
 		this.page.assertFits("moved");
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 3 })
+	void afterAMoveThePageDoesNotWaitForTheFrozenMember(int members) {
+		List<ConsoleStub> all = List.of(this.own, this.second, this.third).subList(0, members);
+		// a read of the diagnosis may take several seconds
+		all.forEach((member) -> member.endpoints.remove("clusterdiagnosis"));
+		open(Unit.REQUEST, "#members");
+		this.balancer.route(all.stream().map(ConsoleStub::port).toArray(Integer[]::new));
+		this.page.awaitText("#affinity", "Several members answer");
+		this.own.running = new CompletableFuture<>();
+		this.page.call(HURRY_UNTIL_THE_MOVE);
+
+		this.page.awaitText("#affinity", "shop-1 stopped answering");
+		eventually(() -> assertThat(this.page.call("() => reads.slice(0, 4)").valueStream())
+			.as("whether the first reads after the move have ended")
+			.map(JsonNode::asBoolean)
+			.containsExactly(true, true, true, true));
+		this.page.awaitText(OperatorPage.MEMBER_NAMES, "shop-1");
+		eventually(() -> assertThat(this.page.texts("#freshness")).isEmpty());
+		assertThat(this.page.text("#self")).isNotEqualTo("shop-1");
+		if (members == 2) {
+			assertThat(this.page.text("#affinity")).doesNotContain("Several");
+			this.page.assertFits("moved-from-frozen");
+		}
+	}
+
+	@Test
+	void aSlowMemberThatAnswersAloneIsNotAskedAgain() {
+		open(Unit.REQUEST, "#members");
+		this.own.running = new CompletableFuture<>();
+		this.page.call("""
+				() => {
+					const send = fetch;
+					window.attempts = 0;
+					window.fetch = (url, options) => {
+						attempts += url.includes('clusterkeys');
+						return send(url, options);
+					};
+					// asks for no patience, which applies only behind a balancer
+					return import('./api.js').then(({get}) => {
+						window.keys = get('clusterkeys', '', {}, 0);
+						return new Promise((resolve) => setTimeout(resolve));
+					});
+				}""");
+		this.own.running.complete(true);
+		assertThat(this.page.call("() => keys.then(() => attempts)").asInt()).isOne();
+	}
+
+	@Test
+	void dataFromBeforeAnOutageIsNotShownAsHealthy() {
+		// so many that the list is not due for a reload
+		List<MemberDescriptor> members = new ArrayList<>(IntStream.rangeClosed(1, 300)
+			.mapToObj((number) -> ConsoleStub.member("shop-" + number, "alive", false, number))
+			.toList());
+		this.own.findings = false;
+		this.own.show(members);
+		this.own.history = new ClusterHistory();
+		this.balancer = new LoadBalancer(Unit.REQUEST, this.own.port());
+		this.page = OperatorPage.open(browser, this.balancer.port(), "#map");
+		this.page.awaitTexts("#health, #connection", "Members healthy", "Live");
+		AtomicReference<String> passing = new AtomicReference<>("nothing");
+		this.second.responding = new CompletableFuture<>();
+		this.balancer.alterResponses((request, response) -> {
+			// the events arrive last
+			if (request.contains("/events")) {
+				this.second.responding.join();
+			}
+			return request.startsWith(passing.get()) ? response : LoadBalancer.CLOSE;
+		});
+		this.page.awaitTexts("#health", "No connection");
+		members.set(2, ConsoleStub.member("shop-3", "failed", false, 3));
+		this.own.show(members);
+		this.page
+			.call("""
+					() => new MutationObserver(() => (window.states ??= []).push(document.querySelector('#health').textContent))
+						.observe(document.querySelector('#health'), {childList: true})""");
+
+		passing.set(HEARTBEAT);
+		eventually(() -> assertThat(this.page.text("#health")).isNotEqualTo("No connection"));
+		passing.set("GET");
+		this.page.awaitTexts("#health", "Degraded");
+		assertThat(this.page.call("() => states").valueStream().map(JsonNode::asString))
+			.doesNotContain("Members healthy");
 	}
 
 	@Test
