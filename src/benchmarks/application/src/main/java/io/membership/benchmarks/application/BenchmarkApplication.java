@@ -1,7 +1,9 @@
 package io.membership.benchmarks.application;
 
 import java.lang.management.ManagementFactory;
+import java.util.concurrent.TimeUnit;
 
+import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 
 import org.springframework.boot.SpringApplication;
@@ -22,11 +24,12 @@ public class BenchmarkApplication {
 	public static void main(String[] args) {
 		ConfigurableApplicationContext context = SpringApplication.run(BenchmarkApplication.class, args);
 		long started = ManagementFactory.getRuntimeMXBean().getUptime();
+		long cpu = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
 		// includes threads that have ended
 		long allocated = ManagementFactory.getPlatformMXBean(ThreadMXBean.class).getTotalThreadAllocatedBytes();
 		System.out.println("started port=" + context.getEnvironment().getProperty("local.server.port") + " started_ms="
-				+ started + " allocated_kb=" + allocated / 1024 + " classes="
-				+ ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount());
+				+ started + " cpu_ms=" + TimeUnit.NANOSECONDS.toMillis(cpu) + " allocated_kb=" + allocated / 1024
+				+ " classes=" + ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount());
 	}
 
 }

@@ -2,6 +2,7 @@ package io.membership.benchmarks.startup;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Writer;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
@@ -46,21 +47,19 @@ final class StartedApplication implements AutoCloseable {
 		throw new IOException("the application did not start:\n" + log);
 	}
 
-	/** Starts an application that is a member of a cluster on loopback. */
-	static StartedApplication start(Path jar, int port, String... properties) throws IOException {
-		List<String> all = new ArrayList<>(List.of(properties));
-		all.add("--membership.bind-address=127.0.0.1");
-		all.add("--membership.bind-port=" + port);
-		return start(jar, all.toArray(String[]::new));
+	static StartedApplication start(Path jar, List<String> jvmOptions, List<String> properties) throws IOException {
+		return new StartedApplication(launch(jar, jvmOptions, properties));
 	}
 
-	static StartedApplication start(Path jar, String... properties) throws IOException {
+	/** Launches a jar, without waiting for it. */
+	static Process launch(Path jar, List<String> jvmOptions, List<String> arguments) throws IOException {
 		List<String> command = new ArrayList<>();
 		command.add(ProcessHandle.current().info().command().orElse("java"));
 		command.addAll(List.of(JAVA_OPTIONS.trim().split("\\s+")));
-		command.addAll(List.of("-jar", jar.toString(), "--server.port=0", "--server.address=127.0.0.1"));
-		command.addAll(List.of(properties));
-		return new StartedApplication(new ProcessBuilder(command).redirectErrorStream(true).start());
+		command.addAll(jvmOptions);
+		command.addAll(List.of("-Dserver.port=0", "-Dserver.address=127.0.0.1", "-jar", jar.toString()));
+		command.addAll(arguments);
+		return new ProcessBuilder(command).redirectErrorStream(true).start();
 	}
 
 	/** Returns what the application says about its start. */
@@ -100,9 +99,11 @@ final class StartedApplication implements AutoCloseable {
 	}
 
 	/** Stops the application, and returns the milliseconds that this took. */
-	double stop() throws InterruptedException {
+	double stop() throws IOException, InterruptedException {
 		long before = System.nanoTime();
-		this.process.destroy();
+		// Process.destroy() would also close the output, to which the JVM still writes
+		this.process.toHandle().destroy();
+		this.process.inputReader().transferTo(Writer.nullWriter());
 		this.process.waitFor();
 		return (System.nanoTime() - before) / (double) TimeUnit.MILLISECONDS.toNanos(1);
 	}
