@@ -40,9 +40,17 @@ public final class PrivateNetwork {
 	 * @return its result
 	 */
 	public static ProgramResult run(List<String> command) {
+		return ProgramResult.of(command(command).toArray(String[]::new));
+	}
+
+	/**
+	 * Returns the command that runs a program in a new private network.
+	 * @param command program and arguments
+	 */
+	public static List<String> command(List<String> command) {
 		List<String> line = new ArrayList<>(List.of("unshare", "-Urn", "sh", "-c", SETUP_SCRIPT, "sh"));
 		line.addAll(command);
-		return ProgramResult.of(line.toArray(String[]::new));
+		return line;
 	}
 
 }
