@@ -1,5 +1,7 @@
 package io.membership.spring.autoconfigure;
 
+import java.lang.management.ManagementFactory;
+
 import io.membership.internal.netty.NettyTransportFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -9,13 +11,16 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.logging.LoggingApplicationListener;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.core.NativeDetector;
+import org.springframework.core.SpringProperties;
 
 /**
  * {@linkplain NettyTransportFactory#preloadClasses() Initializes Netty} on another thread
  * while the context creates the web server and the beans of the application. Follows the
  * rules of Spring Boot's background preinitialization, but runs only if the starter
- * defines the transport.
+ * defines the transport. Loads more classes in a {@link TrainingRun}.
  */
 final class TransportPreparation implements BeanFactoryPostProcessor, DisposableBean, AopInfrastructureBean {
 
@@ -31,8 +36,20 @@ final class TransportPreparation implements BeanFactoryPostProcessor, Disposable
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		if (beans.containsBeanDefinition("membershipTransportFactory") && isBackgroundInitializationEnabled()) {
-			this.thread = Thread.ofPlatform().daemon().name("membership-prepare").start(this::preloadClasses);
+		if (!beans.containsBeanDefinition("membershipTransportFactory")) {
+			return;
+		}
+		if (TrainingRun.isActive(SpringProperties.getProperty("spring.context.exit"),
+				() -> ManagementFactory.getRuntimeMXBean().getInputArguments())
+				&& beans.getSingleton(
+						LoggingApplicationListener.LOGGING_SYSTEM_BEAN_NAME) instanceof LoggingSystem logging) {
+			preloadClasses(() -> TrainingRun.rehearse(logging));
+		}
+		if (isBackgroundInitializationEnabled()) {
+			this.thread = Thread.ofPlatform()
+				.daemon()
+				.name("membership-prepare")
+				.start(() -> preloadClasses(this.classPreloadTask));
 		}
 	}
 
@@ -41,14 +58,14 @@ final class TransportPreparation implements BeanFactoryPostProcessor, Disposable
 				&& Runtime.getRuntime().availableProcessors() > 1;
 	}
 
-	private void preloadClasses() {
+	private static void preloadClasses(Runnable task) {
 		try {
-			this.classPreloadTask.run();
+			task.run();
 		}
 		catch (RuntimeException | LinkageError ex) {
 			// Preloading is only an optimization. If the transport runs into the same
 			// failure, it is reported then.
-			logger.debug("Could not preload the transport classes in the background", ex);
+			logger.debug("Could not preload the transport classes", ex);
 		}
 	}
 

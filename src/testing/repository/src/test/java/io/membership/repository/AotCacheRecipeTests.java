@@ -41,6 +41,8 @@ class AotCacheRecipeTests {
 
 	private static final Pattern SHELL_BLOCK = Pattern.compile("(?ms)^```shell\n(.*?)^```$");
 
+	private static final String CLASS_LOG = "-Xlog:class+load:file=classes.log";
+
 	private static final Duration TRAINING_TIMEOUT = Duration.ofMinutes(10);
 
 	/** Lets the production configuration start next to the mocks. */
@@ -97,6 +99,34 @@ class AotCacheRecipeTests {
 	void aTrainingThatExitsOnRefreshContactsNothing() throws IOException {
 		assertTrainsInIsolation(command("onRefresh"));
 		assertCacheIsUsedByAMemberThatContactsEverything();
+		assertJoinIsCached();
+	}
+
+	@Test
+	void aCdsArchiveOfTheMemberlistProtocolHasTheClassesOfAJoin() throws IOException {
+		Files.writeString(this.application.resolve("application.properties"), """
+				membership.protocol=memberlist
+				membership.encryption.keys=${GOSSIP_KEY}
+				""");
+		assertThat(run(this.application, command("onRefresh").replace("AOTCacheOutput", "ArchiveClassesAtExit")))
+			.doesNotContain(TrainingEnvironment.CONTACTED, "training-1", "training-2");
+		TestProcess production = start(this.application, PRODUCTION_VARIABLES
+				+ command("-XX:AOTCache=").replace("-XX:AOTCache", CLASS_LOG + " -XX:SharedArchiveFile"));
+		try {
+			eventually(() -> assertThat(production.log()).contains(TrainingEnvironment.CONTACTED + "bean"));
+		}
+		finally {
+			production.kill();
+		}
+		assertJoinIsCached();
+	}
+
+	private void assertJoinIsCached() throws IOException {
+		assertThat(Files.readAllLines(this.application.resolve("classes.log")))
+			.filteredOn((line) -> line.contains(".JoinAttempt source: "))
+			.singleElement()
+			.asString()
+			.contains("shared objects file");
 	}
 
 	@Test
@@ -119,7 +149,8 @@ class AotCacheRecipeTests {
 
 	/** Also shows that the mocks would have noticed a contact during the training. */
 	private void assertCacheIsUsedByAMemberThatContactsEverything() throws IOException {
-		String script = PRODUCTION_VARIABLES + command("-XX:AOTCache=").replace("java ", "java -XX:AOTMode=on ");
+		String script = PRODUCTION_VARIABLES
+				+ command("-XX:AOTCache=").replace("java ", "java -XX:AOTMode=on " + CLASS_LOG + " ");
 		TestProcess production = start(this.application, script);
 		try {
 			eventually(() -> assertThat(production.log()).contains(
