@@ -55,8 +55,9 @@ public interface StateChannel extends AutoCloseable {
 	 * <p>
 	 * If no other member has the state yet, all present members must acknowledge the
 	 * changes. One that is still fetching must also finish its fetch if it has missed any
-	 * of them. A holder that is declared failed still counts for five minutes, unless it
-	 * has left or its process is known to have exited.
+	 * of them since the previous flush; otherwise, it may still lack older changes. A
+	 * holder that is declared failed still counts for five minutes, unless it has left or
+	 * its process is known to have exited.
 	 * <p>
 	 * The confirmation is an exchange of the states, so flush batches rather than single
 	 * changes if the state has no {@linkplain ReplicatedState#digest() digest}. A member

@@ -1,14 +1,20 @@
 package io.membership.bus.internal.cache;
 
 import java.lang.reflect.Modifier;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.scope.ScopedObject;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
@@ -16,12 +22,29 @@ import org.springframework.cache.CacheManager;
 /**
  * Proxies the application's cache managers so that they decorate the listed caches. A
  * proxy keeps the class of its manager unless that class is final.
- *
- * @param caches supplies the caches; called only if there is a cache manager or a bean
- * with caching advice. It must still work while the beans are being destroyed
  */
-public record CacheManagerPostProcessor(
-		Supplier<DefaultClusterCaches> caches) implements DestructionAwareBeanPostProcessor, AopInfrastructureBean {
+public final class CacheManagerPostProcessor
+		implements DestructionAwareBeanPostProcessor, BeanFactoryAware, AopInfrastructureBean {
+
+	private final Supplier<DefaultClusterCaches> caches;
+
+	private final Set<String> knownScopedProxies = ConcurrentHashMap.newKeySet();
+
+	private @Nullable BeanFactory beans;
+
+	/**
+	 * Creates the post-processor.
+	 * @param caches supplies the caches; called only if there is a cache manager or a
+	 * bean with caching advice. It must still work while the beans are being destroyed
+	 */
+	public CacheManagerPostProcessor(Supplier<DefaultClusterCaches> caches) {
+		this.caches = caches;
+	}
+
+	@Override
+	public void setBeanFactory(BeanFactory beans) {
+		this.beans = beans;
+	}
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
@@ -35,6 +58,7 @@ public record CacheManagerPostProcessor(
 		}
 		DefaultClusterCaches all = this.caches.get();
 		KnownManager known = all.addCacheManager(manager);
+		addScopedProxyOf(beanName, all);
 		ProxyFactory factory = new ProxyFactory(manager);
 		factory.setProxyTargetClass(!Modifier.isFinal(manager.getClass().getModifiers()));
 		factory.addAdvice((MethodInterceptor) (call) -> {
@@ -45,6 +69,17 @@ public record CacheManagerPostProcessor(
 			return (result instanceof Cache cache) ? decorate(cache, manager, known, all) : result;
 		});
 		return factory.getProxy(manager.getClass().getClassLoader());
+	}
+
+	/**
+	 * After a refresh, there is no manager until the next use, but its store may live on.
+	 * An eviction through the proxy creates the next manager.
+	 */
+	private void addScopedProxyOf(String target, DefaultClusterCaches all) {
+		if (this.beans != null && ScopedProxyUtils.isScopedTarget(target) && this.knownScopedProxies.add(target)
+				&& this.beans.getBean(ScopedProxyUtils.getOriginalBeanName(target)) instanceof CacheManager proxy) {
+			all.addCacheManager(proxy);
+		}
 	}
 
 	@Override

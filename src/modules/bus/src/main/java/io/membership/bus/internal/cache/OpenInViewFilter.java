@@ -1,6 +1,8 @@
 package io.membership.bus.internal.cache;
 
 import java.io.IOException;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -10,7 +12,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.core.Ordered;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.ClassUtils;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -24,8 +25,6 @@ public final class OpenInViewFilter extends OncePerRequestFilter implements Orde
 	public static final String HOLDER_CLASS = "org.springframework.orm.jpa.EntityManagerHolder";
 
 	private static final String START_ATTRIBUTE = OpenInViewFilter.class.getName() + ".START";
-
-	private final Class<?> holderClass = ClassUtils.resolveClassName(HOLDER_CLASS, getClass().getClassLoader());
 
 	private final CacheClock clock;
 
@@ -52,7 +51,9 @@ public final class OpenInViewFilter extends OncePerRequestFilter implements Orde
 		return TransactionSynchronizationManager.getResourceMap()
 			.values()
 			.stream()
-			.anyMatch(this.holderClass::isInstance);
+			.flatMap(
+					(resource) -> Stream.<Class<?>>iterate(resource.getClass(), Objects::nonNull, Class::getSuperclass))
+			.anyMatch((type) -> type.getName().equals(HOLDER_CLASS));
 	}
 
 	@Override

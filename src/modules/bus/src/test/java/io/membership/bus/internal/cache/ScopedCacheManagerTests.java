@@ -23,6 +23,7 @@ import org.springframework.beans.factory.config.BeanDefinitionHolder;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
@@ -47,6 +48,9 @@ class ScopedCacheManagerTests {
 
 	private final List<WeakReference<Manager>> created = new ArrayList<>();
 
+	/** The cache of every manager, if they share one. */
+	private Cache store;
+
 	@AfterEach
 	void close() {
 		this.context.close();
@@ -64,6 +68,15 @@ class ScopedCacheManagerTests {
 			assertThat(this.sent).hasSize(i);
 			this.context.getBean(RefreshScope.class).refreshAll();
 		}
+	}
+
+	@Test
+	void anEvictionAfterARefreshReachesAStoreThatOutlivesItsManager() {
+		this.store = new ConcurrentMapCache("prices");
+		start("refresh").getCache("prices").putIfAbsent("tea", 1);
+		this.context.getBean(RefreshScope.class).refreshAll();
+		receiveEviction("tea");
+		assertThat(this.store.get("tea")).isNull();
 	}
 
 	@Test
@@ -103,6 +116,7 @@ class ScopedCacheManagerTests {
 	private CacheManager start(String scope) {
 		RootBeanDefinition definition = new RootBeanDefinition(Manager.class, scope, () -> {
 			Manager manager = new Manager();
+			manager.store = this.store;
 			this.created.add(new WeakReference<>(manager));
 			return manager;
 		});
@@ -133,18 +147,20 @@ class ScopedCacheManagerTests {
 	/** Fails after it has been closed, as a JCache manager does. */
 	static class Manager extends ConcurrentMapCacheManager implements DisposableBean {
 
+		private Cache store;
+
 		private boolean closed;
 
 		@Override
 		public Cache getCache(String name) {
 			Assert.state(!this.closed, "closed");
-			return super.getCache(name);
+			return (this.store != null) ? this.store : super.getCache(name);
 		}
 
 		@Override
 		public Collection<String> getCacheNames() {
 			Assert.state(!this.closed, "closed");
-			return super.getCacheNames();
+			return (this.store != null) ? List.of(this.store.getName()) : super.getCacheNames();
 		}
 
 		@Override
