@@ -48,6 +48,6 @@ mutant 'an outage of a .local search domain is an answer' FreshLookupTests#theRe
 mutant 'an admitted member waits for a silent seed' ArrivalTests#onlyAnAdmissionByTheOwnApplicationEndsTheWaitForASilentSeed \
   Arrival.java $'switched off.\n\t\t\tthis.attempted.complete(null);' 'switched off.'
 mutant 'an unreachable holder counts as lost' UnreachableHolderTests#theFetchFailsWithBothAddressesWheneverTheMapIsOpened \
-  CatchUp.java ' && hiddenHolder().isEmpty()' ''
+  CatchUp.java 'hiddenHolder().isEmpty() && ' ''
 mutant 'a lost host behind NAT stops its replacement' UnreachableHolderTests#aReplacementStartsIfTheHostIsLostAfterTheAdmission \
   SeedAliases.java 'this.aliases.remove(alias.address);' ''

@@ -153,6 +153,9 @@ final class CatchUp {
 
 	private Cancellable fetchTimeout = Cancellable.NONE;
 
+	/** Explains a failure even while that holder has rejoined, as it keeps doing. */
+	private @Nullable String lastHiddenHolder;
+
 	CatchUp(ChannelContext context, StateTransfer transfer, Listener listener) {
 		this.runtime = context.runtime();
 		this.host = context.host();
@@ -164,12 +167,16 @@ final class CatchUp {
 		this.search = new PeerSearch(context,
 				() -> context.holders().present().stream().sorted(Holders.BY_AGE).toList(),
 				(peer, number) -> transfer.request(peer, number, hasState(), Request.NO_PREVIOUS),
-				() -> !context.host().isRejoining() && hiddenHolder().isEmpty(), this::onAllDeclined);
+				() -> hiddenHolder().isEmpty() && !context.host().isRejoining(), this::onAllDeclined);
 	}
 
 	/** Only a member without a copy would take an empty state for the cluster's. */
 	private Optional<String> hiddenHolder() {
-		return hasState() ? Optional.empty() : this.context.holders().hidden();
+		Optional<String> hidden = hasState() ? Optional.empty() : this.context.holders().hidden();
+		if (hidden.isPresent() && this.search.pendingMembers().isEmpty()) {
+			this.lastHiddenHolder = hidden.get();
+		}
+		return hidden;
 	}
 
 	/**
@@ -546,15 +553,19 @@ final class CatchUp {
 		}
 	}
 
+	private Optional<String> recentlyHiddenHolder() {
+		return hiddenHolder().or(() -> Optional.ofNullable(this.lastHiddenHolder));
+	}
+
 	private String describeAwaited() {
-		return hiddenHolder().map((holder) -> ". " + holder)
+		return recentlyHiddenHolder().map((holder) -> ". " + holder)
 			.orElseGet(() -> " from " + SafeText.of(this.search.pendingMembers().toString()) + ".");
 	}
 
 	private ArrivalException explainMissingState(String when) {
 		String problem = "The state of channel '" + this.context.name() + "' has not arrived " + when
 				+ describeAwaited();
-		if (hiddenHolder().isPresent()) {
+		if (recentlyHiddenHolder().isPresent()) {
 			return new ArrivalException(problem, "Make that address reachable, or correct membership.advertise-address "
 					+ "of that member. If it has the only copy, stopping it loses the state.");
 		}

@@ -50,6 +50,21 @@ class UnreachableHolderTests {
 		assertThatFetchFails(member, old);
 	}
 
+	/** If both addresses are wrong, the holder keeps failing and rejoining. */
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 7, 14, 21 })
+	void theFailureNamesBothAddressesWhileTheHolderIsListedAsAlive(int secondsBefore) {
+		SimulatedMember old = holder(WRONG_ADDRESS);
+		SimulatedMember member = this.world.start("new",
+				(config) -> config.withMemberlist((gossip) -> gossip
+					.withNetwork((network) -> network.withAdvertiseAddress(InetAddress.ofLiteral("203.0.113.10")))
+					.withSeeds((seeds) -> seeds.withAddresses(List.of(old.joinAddress())))));
+		Channels.of(member.cluster());
+		advance(secondsBefore);
+		openMap(member, "orders");
+		assertThatFetchFails(member, old);
+	}
+
 	@Test
 	void aHolderThatHasWithdrawnFromTheClusterIsAwaitedToo() {
 		SimulatedMember old = holder(WRONG_ADDRESS);
