@@ -21,8 +21,6 @@ public final class StartupTable {
 			| resident, MiB | threads | shutdown, s | jars, MiB |
 			| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |""";
 
-	private static final String ROW = "| %s | %s | %.2f | %s | %.2f | %s | %,.0f | %.0f | %.0f | %.0f | %.2f | %.1f |%n";
-
 	private static final double MILLIS_PER_SECOND = 1000;
 
 	private static final double KIB_PER_MIB = 1024;
@@ -58,12 +56,13 @@ public final class StartupTable {
 	}
 
 	private void printRow(Cache cache, Library library, PrintStream out) {
-		out.printf(Locale.ROOT, ROW, cache.label(), library.impl(),
-				median(cache, library, "cpu_ms") / MILLIS_PER_SECOND, added(cache, library, "cpu_ms"),
-				median(cache, library, "started_ms") / MILLIS_PER_SECOND, added(cache, library, "started_ms"),
-				median(cache, library, "classes"), median(cache, library, "allocated_kb") / KIB_PER_MIB,
-				median(cache, library, "rss_mb"), median(cache, library, "threads"),
-				median(cache, library, "stop_ms") / MILLIS_PER_SECOND, median(cache, library, "jars_kb") / KIB_PER_MIB);
+		out.printf(Locale.ROOT, "| %s | %s | %.2f | %s | %.2f | %s | %,.0f | %.0f | %.0f | %.0f | %.2f | %.1f |%n",
+				cache.label(), library.impl(), median(cache, library, "cpu_ms") / MILLIS_PER_SECOND,
+				added(cache, library, "cpu_ms"), median(cache, library, "started_ms") / MILLIS_PER_SECOND,
+				added(cache, library, "started_ms"), median(cache, library, "classes"),
+				median(cache, library, "allocated_kb") / KIB_PER_MIB, median(cache, library, "rss_mb"),
+				median(cache, library, "threads"), median(cache, library, "stop_ms") / MILLIS_PER_SECOND,
+				median(cache, library, "jars_kb") / KIB_PER_MIB);
 	}
 
 	/** Compares within each round, because the machine's speed drifts between rounds. */
