@@ -72,10 +72,14 @@ class OnServiceChangeTests {
 
 	@Test
 	void aMethodIsStillCalledWhileTheShutdownCompletesRequests() {
-		this.runner.run((context) -> {
-			context.publishEvent(new ContextClosedEvent(context.getSourceApplicationContext()));
-			register(context, "shop");
-			eventually(() -> assertThat(context.getBean(Watcher.class).calls).hasSize(1));
+		this.runner.withPropertyValues("membership.node-name=seed").run((seed) -> {
+			int port = seed.getBean(Cluster.class).memberlist().localMember().address().getPort();
+			this.runner.withPropertyValues("membership.join=127.0.0.1:" + port).run((context) -> {
+				context.publishEvent(new ContextClosedEvent(context.getSourceApplicationContext()));
+				// A member that is leaving cannot register a service itself
+				register(seed, "shop");
+				eventually(() -> assertThat(context.getBean(Watcher.class).calls).hasSize(1));
+			});
 		});
 	}
 
