@@ -89,7 +89,7 @@ class MessageLoadTests {
 		this.nodes.get(2).listener = load::arrived;
 		NodeFaults receiver = this.world.member(3).faults();
 		receiver.slow(Duration.ofMillis(receiverMillisPerTask));
-		double capacity = load.measureCapacity(3000);
+		double capacity = load.measureCapacity(12_000);
 		// Reopen the idle links. That takes three round trips, in which a publisher would
 		// wait for room, whereas this load does not.
 		load.offer(capacity / 2, 3);
