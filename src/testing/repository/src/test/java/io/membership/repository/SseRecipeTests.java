@@ -325,7 +325,11 @@ class SseRecipeTests {
 		/** Returns the fields of the next event, separated by spaces. */
 		String next() throws Exception {
 			return SseRecipeTests.this.threads.submit(() -> {
-				List<String> fields = this.lines.lines().takeWhile((line) -> !line.isEmpty()).toList();
+				// A space after the colon is optional, and depends on Spring's version
+				List<String> fields = this.lines.lines()
+					.takeWhile((line) -> !line.isEmpty())
+					.map((line) -> line.replaceFirst("^(\\w+:) ", "$1"))
+					.toList();
 				return fields.isEmpty() ? END : String.join(" ", fields);
 			}).get(Eventually.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 		}
