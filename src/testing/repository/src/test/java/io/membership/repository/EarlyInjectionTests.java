@@ -26,6 +26,7 @@ import org.springframework.boot.context.properties.BoundConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
+import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -54,7 +55,7 @@ class EarlyInjectionTests {
 			.filteredOn((name) -> !name.startsWith("membership") && !name.startsWith("io.membership."))
 			.isSubsetOf(BoundConfigurationProperties.class.getName());
 		assertThat(meters.find("checkout").timer()).isNotNull();
-		assertThat(meters.find("membership.message.send.active").longTaskTimer()).isNotNull();
+		eventually(() -> assertThat(meters.find("membership.message.send").timer()).isNotNull());
 	}
 
 	record EarlyUser(List<String> createdBeans) implements BeanPostProcessor {
