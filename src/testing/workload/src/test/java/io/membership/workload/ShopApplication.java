@@ -59,7 +59,7 @@ import org.springframework.transaction.annotation.Transactional;
 @EnableCaching
 @EnableScheduling
 @Import({ ShopApplication.Version1.class, ShopApplication.Version2.class, ShopApplication.Stock.class,
-		ShopApplication.Billing.class, ShopApplication.LastWait.class, Newcomer.class })
+		ShopApplication.Billing.class, ShopApplication.LastWait.class, Ledger.class, Newcomer.class })
 public class ShopApplication {
 
 	/** Ends the name of an instance whose scheduler awaits termination. */
@@ -68,7 +68,7 @@ public class ShopApplication {
 	/** Printed before the member's last, brief wait for tasks. */
 	static final String LAST_WAIT = "LAST WAIT";
 
-	private static final Duration TIMEOUT = Duration.ofSeconds(20);
+	static final Duration TIMEOUT = Duration.ofSeconds(20);
 
 	private static final Map<String, String> READY = Map.of("ready", "true");
 

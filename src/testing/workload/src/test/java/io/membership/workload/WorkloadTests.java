@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 
 import io.membership.testing.ApplicationProcess;
 import io.membership.testing.TestProcess;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,6 +96,10 @@ class WorkloadTests {
 		Set<String> ran = new HashSet<>();
 		assertThat(lines("RAN ").filter((work) -> !ran.add(work))).as("double runs").isEmpty();
 		assertThat(lines("EXPECT ").filter((work) -> !ran.contains(work))).as("lost work").isEmpty();
+		assertThat(lines("AUDITED ").map(Integer::valueOf)).as("flushed writes that each instance has found")
+			.hasSameSizeAs(this.all)
+			.last(InstanceOfAssertFactories.INTEGER)
+			.isPositive();
 		this.all.stream()
 			.filter((each) -> each.name().endsWith(ShopApplication.AWAITING))
 			.forEach((each) -> assertThatLossesAreLogged(each, ran));
@@ -153,7 +158,7 @@ class WorkloadTests {
 
 	private ApplicationProcess launch(String name, String version) {
 		Map<String, Object> properties = new HashMap<>(Map.of("spring.application.name", "shop",
-				"spring.profiles.active", version, "spring.task.scheduling.pool.size", 8, "membership.node-name", name,
+				"spring.profiles.active", version, "spring.task.scheduling.pool.size", 10, "membership.node-name", name,
 				"membership.remote-events.caches", "stock", "shop.database", this.database, "shop.peers",
 				this.running.size(), "spring.main.web-application-type", "none"));
 		properties.put("membership.encryption.keys", KEY);
