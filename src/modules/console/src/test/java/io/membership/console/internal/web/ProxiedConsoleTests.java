@@ -95,8 +95,12 @@ class ProxiedConsoleTests extends BrowserTestSupport {
 					.observe(document.body, {subtree: true, childList: true})""");
 		this.second.history.add("event", null, "elsewhere", null);
 		this.balancer.route(this.own.port(), this.second.port(), this.third.port());
-		// opens new connections, of which some lead to the other members
-		this.page.call("() => Promise.all([1, 2, 3, 4, 5, 6].map((it) => fetch(`../cluster?member=none&${it}`)))");
+		eventually(() -> {
+			// Refusals close the browser's connections. A new one can lead to the same
+			// member again, and the page then keeps it and has no other member to report.
+			this.page.call("() => Promise.all([1, 2, 3, 4, 5, 6].map((it) => fetch(`../cluster?member=none&${it}`)))");
+			assertThat(this.page.text("#affinity")).contains("Several members answer");
+		});
 
 		this.page.showView("Services");
 		for (int times = 1; times <= 3; times++) {
