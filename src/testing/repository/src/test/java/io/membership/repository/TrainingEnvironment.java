@@ -47,7 +47,7 @@ final class TrainingEnvironment {
 			membership.encryption.keys=${GOSSIP_KEY}
 			membership.encryption.keyring-file=keyring.json
 			membership.snapshot.path=snapshot
-			membership.bind-interface=lo
+			membership.bind-interface=overlay0
 			membership.join[0]=127.0.0.1:9001
 			membership.seeds.file=seeds.txt
 			membership.seeds.jdbc.enabled=true
