@@ -1,7 +1,9 @@
 # Cluster-wide cache eviction. src/testing/scripts/mutants.sh reads this file.
 
-mutant 'a destroyed manager still gets evictions' ScopedCacheManagerTests#anEvictionReachesTheManagerThatARefreshHasCreatedAndIsSentOnce \
-  CacheManagerPostProcessor.java 'this.caches.get().removeCacheManager(manager);' ''
+mutant 'a closed manager fails an eviction' ScopedCacheManagerTests#anEvictionReachesTheManagerThatARefreshHasCreatedAndIsSentOnce \
+  CacheManagerPostProcessor.java 'this.caches.get().onDestroyed(manager);' ''
+mutant 'a store misses evictions between its managers' ScopedCacheManagerTests#aStoreThatOutlivesItsManagerKeepsItsValuesUntilItMissesAnEviction \
+  ListedCache.java 'this.scopedStores.recordEviction();' ''
 mutant 'an eviction outside a request fails' ScopedCacheManagerTests#anEvictionOutsideARequestReachesTheManagersOfRunningRequests \
   KnownManager.java 'catch (ScopeNotActiveException ex)' 'catch (ArithmeticException ex)'
 mutant 'a load is dated from its miss' StaleLoadTests#aValueFromASnapshotThatPrecedesAnEvictionIsDiscardedAtTheEnd \

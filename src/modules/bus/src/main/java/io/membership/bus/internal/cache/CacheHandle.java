@@ -38,7 +38,7 @@ final class CacheHandle implements Cache {
 
 	private final Cache target;
 
-	@SuppressWarnings("unused") // Keeps the KnownManager from being cleared.
+	/** Keeps the KnownManager from being cleared. */
 	private final CacheManager manager;
 
 	private final ListedCache listedCache;
@@ -62,6 +62,10 @@ final class CacheHandle implements Cache {
 		this.listedCache = listedCache;
 		this.caches = caches;
 		this.createdAtLogicalTime = listedCache.logicalTime();
+	}
+
+	CacheManager manager() {
+		return this.manager;
 	}
 
 	Cache target() {

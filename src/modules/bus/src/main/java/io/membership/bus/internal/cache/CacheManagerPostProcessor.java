@@ -1,8 +1,6 @@
 package io.membership.bus.internal.cache;
 
 import java.lang.reflect.Modifier;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import org.aopalliance.intercept.MethodInterceptor;
@@ -12,7 +10,6 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.scope.ScopedObject;
-import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
@@ -27,8 +24,6 @@ public final class CacheManagerPostProcessor
 		implements DestructionAwareBeanPostProcessor, BeanFactoryAware, AopInfrastructureBean {
 
 	private final Supplier<DefaultClusterCaches> caches;
-
-	private final Set<String> knownScopedProxies = ConcurrentHashMap.newKeySet();
 
 	private @Nullable BeanFactory beans;
 
@@ -57,8 +52,8 @@ public final class CacheManagerPostProcessor
 			return bean;
 		}
 		DefaultClusterCaches all = this.caches.get();
-		KnownManager known = all.addCacheManager(manager);
-		addScopedProxyOf(beanName, all);
+		boolean scoped = this.beans != null && this.beans.containsBean(beanName) && !this.beans.isSingleton(beanName);
+		KnownManager known = all.addCacheManager(manager, scoped);
 		ProxyFactory factory = new ProxyFactory(manager);
 		factory.setProxyTargetClass(!Modifier.isFinal(manager.getClass().getModifiers()));
 		factory.addAdvice((MethodInterceptor) (call) -> {
@@ -71,27 +66,16 @@ public final class CacheManagerPostProcessor
 		return factory.getProxy(manager.getClass().getClassLoader());
 	}
 
-	/**
-	 * After a refresh, there is no manager until the next use, but its store may live on.
-	 * An eviction through the proxy creates the next manager.
-	 */
-	private void addScopedProxyOf(String target, DefaultClusterCaches all) {
-		if (this.beans != null && ScopedProxyUtils.isScopedTarget(target) && this.knownScopedProxies.add(target)
-				&& this.beans.getBean(ScopedProxyUtils.getOriginalBeanName(target)) instanceof CacheManager proxy) {
-			all.addCacheManager(proxy);
-		}
-	}
-
 	@Override
 	public boolean requiresDestruction(Object bean) {
 		return bean instanceof CacheManager;
 	}
 
-	/** Forgets a manager immediately, because a closed one may reject evictions. */
+	/** The application may still use a cache that it has kept, so evictions continue. */
 	@Override
 	public void postProcessBeforeDestruction(Object bean, String beanName) {
 		if (bean instanceof CacheManager manager) {
-			this.caches.get().removeCacheManager(manager);
+			this.caches.get().onDestroyed(manager);
 		}
 	}
 
@@ -100,8 +84,9 @@ public final class CacheManagerPostProcessor
 		if (listed == null) {
 			return cache;
 		}
-		known.markUsed(listed.name());
-		return new CacheHandle((cache instanceof CacheHandle inner) ? inner.target() : cache, manager, listed, all);
+		known.markUsed(listed, cache);
+		return (cache instanceof CacheHandle inner) ? new CacheHandle(inner.target(), inner.manager(), listed, all)
+				: new CacheHandle(cache, manager, listed, all);
 	}
 
 }

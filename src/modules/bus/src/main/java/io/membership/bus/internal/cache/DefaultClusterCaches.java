@@ -278,15 +278,15 @@ public final class DefaultClusterCaches implements ApplicationListener<Applicati
 		return this.clearCountsByReason.get(reason.ordinal());
 	}
 
-	KnownManager addCacheManager(CacheManager manager) {
+	KnownManager addCacheManager(CacheManager manager, boolean scoped) {
 		this.managers.removeIf((each) -> each.refersTo(null));
-		KnownManager known = new KnownManager(manager);
+		KnownManager known = new KnownManager(manager, scoped);
 		this.managers.add(known);
 		return known;
 	}
 
-	void removeCacheManager(CacheManager manager) {
-		this.managers.removeIf((each) -> each.refersTo(manager));
+	void onDestroyed(CacheManager manager) {
+		this.managers.stream().filter((each) -> each.refersTo(manager)).forEach(KnownManager::markDestroyed);
 	}
 
 	String scope() {

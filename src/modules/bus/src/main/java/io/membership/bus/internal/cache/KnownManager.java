@@ -18,17 +18,40 @@ final class KnownManager extends WeakReference<CacheManager> {
 
 	private final Set<String> usedCaches = ConcurrentHashMap.newKeySet();
 
-	KnownManager(CacheManager manager) {
+	/** The used caches that have missed no eviction. */
+	private final Set<String> currentCaches = ConcurrentHashMap.newKeySet();
+
+	private final boolean scoped;
+
+	private volatile boolean destroyed;
+
+	KnownManager(CacheManager manager, boolean scoped) {
 		super(manager);
+		this.scoped = scoped;
 	}
 
-	/** Records that the manager has a cache, even if it does not report the name. */
-	void markUsed(String name) {
-		// This runs for every cache operation, and contains() takes no lock, unlike
-		// add().
-		if (!this.usedCaches.contains(name)) {
-			this.usedCaches.add(name);
+	/**
+	 * Records that the manager has a cache, even if it does not report the name. The
+	 * store of a scoped manager may be older than the manager, and have missed evictions.
+	 */
+	void markUsed(ListedCache listed, Cache cache) {
+		// This runs for every cache operation, and contains() takes no lock.
+		if (!this.currentCaches.contains(listed.name())) {
+			// Evictions must reach the cache before it is cleared.
+			this.usedCaches.add(listed.name());
+			if (this.scoped && !(cache instanceof CacheHandle)) {
+				listed.clearIfBehind(cache);
+			}
+			this.currentCaches.add(listed.name());
 		}
+	}
+
+	void markDestroyed() {
+		this.destroyed = true;
+	}
+
+	boolean isDestroyed() {
+		return this.destroyed;
 	}
 
 	/** Unlike {@code getCache} in most managers, does not create a missing cache. */

@@ -51,6 +51,8 @@ class ScopedCacheManagerTests {
 	/** The cache of every manager, if they share one. */
 	private Cache store;
 
+	private boolean closing = true;
+
 	@AfterEach
 	void close() {
 		this.context.close();
@@ -70,13 +72,56 @@ class ScopedCacheManagerTests {
 		}
 	}
 
-	@Test
-	void anEvictionAfterARefreshReachesAStoreThatOutlivesItsManager() {
+	@ParameterizedTest
+	@ValueSource(strings = { "refresh", "request" })
+	void aStoreThatOutlivesItsManagerKeepsItsValuesUntilItMissesAnEviction(String scope) {
 		this.store = new ConcurrentMapCache("prices");
-		start("refresh").getCache("prices").putIfAbsent("tea", 1);
-		this.context.getBean(RefreshScope.class).refreshAll();
+		CacheManager manager = start(scope);
+		use(manager);
+		this.request.active = true;
+		assertThat(manager.getCache("prices").get("tea", Integer.class)).isOne();
+		endScope();
+
 		receiveEviction("tea");
-		assertThat(this.store.get("tea")).isNull();
+		this.request.active = true;
+		assertThat(manager.getCache("prices").get("tea")).isNull();
+		assertThat(this.sent).isEmpty();
+	}
+
+	@Test
+	void eachTenantsStoreKeepsItsValuesUntilItMissesAnEviction() {
+		List<Cache> stores = List.of(new ConcurrentMapCache("prices"), new ConcurrentMapCache("prices"));
+		CacheManager manager = start("request");
+		for (Cache tenant : stores) {
+			this.store = tenant;
+			use(manager);
+		}
+		this.store = stores.getFirst();
+		this.request.active = true;
+		assertThat(manager.getCache("prices").get("tea", Integer.class)).isOne();
+		manager.getCache("prices").evict("tea");
+		endScope();
+
+		this.store = stores.getLast();
+		this.request.active = true;
+		assertThat(manager.getCache("prices").get("tea")).isNull();
+	}
+
+	@Test
+	void aCacheThatTheApplicationKeepsGetsEvictionsAfterARefresh() {
+		this.closing = false;
+		Cache kept = start("refresh").getCache("prices");
+		List.of("tea", "milk").forEach((key) -> kept.putIfAbsent(key, 1));
+		endScope();
+		receiveEviction("tea");
+		assertThat(kept.getNativeCache()).isEqualTo(Map.of("milk", 1));
+	}
+
+	@Test
+	void anEvictionCreatesNoManager() {
+		use(start("refresh"));
+		receiveEviction("tea");
+		assertThat(this.created).hasSize(1);
 	}
 
 	@Test
@@ -117,6 +162,7 @@ class ScopedCacheManagerTests {
 		RootBeanDefinition definition = new RootBeanDefinition(Manager.class, scope, () -> {
 			Manager manager = new Manager();
 			manager.store = this.store;
+			manager.closing = this.closing;
 			this.created.add(new WeakReference<>(manager));
 			return manager;
 		});
@@ -135,6 +181,10 @@ class ScopedCacheManagerTests {
 	private void use(CacheManager manager) {
 		this.request.active = true;
 		manager.getCache("prices").putIfAbsent("tea", 1);
+		endScope();
+	}
+
+	private void endScope() {
 		this.request.end();
 		this.context.getBean(RefreshScope.class).refreshAll();
 	}
@@ -149,6 +199,8 @@ class ScopedCacheManagerTests {
 
 		private Cache store;
 
+		private boolean closing;
+
 		private boolean closed;
 
 		@Override
@@ -160,12 +212,12 @@ class ScopedCacheManagerTests {
 		@Override
 		public Collection<String> getCacheNames() {
 			Assert.state(!this.closed, "closed");
-			return (this.store != null) ? List.of(this.store.getName()) : super.getCacheNames();
+			return super.getCacheNames();
 		}
 
 		@Override
 		public void destroy() {
-			this.closed = true;
+			this.closed = this.closing;
 		}
 
 	}
