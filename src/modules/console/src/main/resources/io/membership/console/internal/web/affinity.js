@@ -6,6 +6,7 @@ const ATTEMPTS_PER_MEMBER = 12;
 const JITTER_MILLIS = 20;
 const GONE_MILLIS = 4000;
 const REMEMBERED_MILLIS = 60000;
+const GONE_RESPONSES = 50;
 
 /** The member that the page shows, as {name, run}, or null before the first response. */
 export let pinned = null;
@@ -16,8 +17,11 @@ export const balancing = {several: false, movedFrom: null};
 /** When each of the other members last answered. */
 const others = new Map();
 
-/** Whether a member has stopped answering at this address. If it is frozen, a balancer keeps giving it requests. */
-let lostOne = false;
+/**
+ * How many more responses in a row show that a member that has stopped answering gets no requests. If it is frozen, a balancer
+ * keeps giving it some. A time would run out in a hidden tab, which sends none.
+ */
+let responsesUntilGone = 0;
 
 /** Two processes can have the same name for a while. The page would otherwise alternate between them. */
 const earlierRuns = new Set();
@@ -48,12 +52,18 @@ export function heard(sender) {
   if (!sender || !pinned) {
     return;
   }
+  responsesUntilGone = Math.max(0, responsesUntilGone - 1);
   if (isSame(sender, pinned)) {
     missedSince = 0;
     balancing.several ||= answering() > 1;
   } else if (!isRestarted(sender)) {
     others.set(sender.name, Date.now());
   }
+}
+
+/** Records that a request got no response in time. */
+export function timedOut() {
+  responsesUntilGone &&= GONE_RESPONSES;
 }
 
 /** Returns the number of members that have recently answered at this address. */
@@ -64,12 +74,12 @@ export function answering() {
 
 function forget(name) {
   others.delete(name);
-  lostOne = true;
+  responsesUntilGone = GONE_RESPONSES;
 }
 
 /** Returns the number of members that a request may reach, whether they answer or not. */
 export function targets() {
-  return answering() + Number(lostOne);
+  return answering() + Math.sign(responsesUntilGone);
 }
 
 /** Extends a time limit for the detours through other members. */
@@ -116,7 +126,7 @@ export function pin(sender) {
   } else if (pinned) {
     Object.assign(balancing, {several: false, movedFrom: pinned.name});
     others.clear();
-    lostOne = true;
+    responsesUntilGone = GONE_RESPONSES;
   }
   pinned = sender;
   missedSince = 0;

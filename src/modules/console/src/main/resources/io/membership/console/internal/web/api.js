@@ -1,6 +1,6 @@
 // Client for the actuator endpoints. All URLs are relative to this page, so that it works behind a reverse proxy.
 
-import {answering, heard, isRestarted, isSame, missed, pin, pinned, required, seek, senderOf, targets} from './affinity.js';
+import {answering, heard, isRestarted, isSame, missed, pin, pinned, required, seek, senderOf, targets, timedOut} from './affinity.js';
 
 const LIMIT_MILLIS = 30000;
 const SETTINGS_MILLIS = 10000;
@@ -269,7 +269,11 @@ async function send(url, {limit = LIMIT_MILLIS, signal = AbortSignal.timeout(lim
     heard(senderOf(response));
     return response;
   } catch (error) {
-    throw new Refused(error.name === 'TimeoutError' ? 'The application did not answer in time.' : 'The application does not answer.');
+    if (error.name === 'TimeoutError') {
+      timedOut();
+      throw new Refused('The application did not answer in time.');
+    }
+    throw new Refused('The application does not answer.');
   } finally {
     clearTimeout(timer);
   }

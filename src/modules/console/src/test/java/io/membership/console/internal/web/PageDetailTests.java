@@ -164,6 +164,7 @@ class PageDetailTests extends BrowserTestSupport {
 			this.page.assertFits("frozen-and-scrolled", width);
 			assertThat(this.page.call("""
 					() => {
+						scrollTo(0, 600);
 						const {x, y, width, height} = document.querySelector('#freshness').getBoundingClientRect();
 						return scrollY > 200 && document.elementFromPoint(x + width / 2, y + height / 2)?.id;
 					}""").asString("")).as("at %d", width).isEqualTo("freshness");
@@ -192,7 +193,8 @@ class PageDetailTests extends BrowserTestSupport {
 		this.stub.broken = "cluster";
 		this.page = OperatorPage.open(browser, this.stub.port(), "#members");
 		this.page.awaitText("#freshness", "status 500");
-		assertThat(this.page.text("main")).contains("Nothing could be loaded.").doesNotContain("0 all");
+		this.page.awaitText("main", "Nothing could be loaded.");
+		assertThat(this.page.text("main")).doesNotContain("0 all");
 		this.stub.broken = "";
 		this.page.awaitTexts(".chip", "2 all", "2 alive");
 		assertThat(this.page.texts(".empty")).isEmpty();

@@ -175,7 +175,26 @@ class ProxiedConsoleTests extends BrowserTestSupport {
 	@Test
 	void aSlowMemberThatAnswersAloneIsNotAskedAgain() {
 		open(Unit.REQUEST, "#members");
-		this.own.running = new CompletableFuture<>();
+		assertIsAskedOnceWhileItIsSlow(this.own);
+	}
+
+	@Test
+	void aSlowMemberThatHasAnsweredAloneSinceAMoveIsNotAskedAgain() {
+		open(Unit.REQUEST, "#members");
+		this.balancer.route(this.second.port());
+		this.page.awaitTexts("#self", "shop-2");
+		this.page.call("""
+				async () => {
+					const [{get}, {targets}] = await Promise.all([import('./api.js'), import('./affinity.js')]);
+					for (let read = 0; read < 200 && targets() > 1; read++) {
+						await get('clusterkeys');
+					}
+				}""");
+		assertIsAskedOnceWhileItIsSlow(this.second);
+	}
+
+	private void assertIsAskedOnceWhileItIsSlow(ConsoleStub member) {
+		member.running = new CompletableFuture<>();
 		this.page.call("""
 				() => {
 					const send = fetch;
@@ -190,7 +209,7 @@ class ProxiedConsoleTests extends BrowserTestSupport {
 						return new Promise((resolve) => setTimeout(resolve));
 					});
 				}""");
-		this.own.running.complete(true);
+		member.running.complete(true);
 		assertThat(this.page.call("() => keys.then(() => attempts)").asInt()).isOne();
 	}
 
