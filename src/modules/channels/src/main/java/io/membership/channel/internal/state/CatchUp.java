@@ -403,6 +403,7 @@ final class CatchUp {
 
 	/** Accepts the answer of a member, unless it is too early for a transfer. */
 	private boolean tryBeginTransfer(String member) {
+		this.lastHiddenHolder = null;
 		if (this.state == State.STALLED && !this.search.isTransferring()
 				&& !this.stalledTransferLimit.tryAcquire(this.runtime.nanoTime())) {
 			this.search.postponeRequests();
@@ -490,6 +491,7 @@ final class CatchUp {
 
 	private void finish(boolean merged) {
 		this.search.finish();
+		this.lastHiddenHolder = null;
 		this.mergedDifferences = 0;
 		this.mergedIncompleteCopy = false;
 		if (!hasState()) {
