@@ -142,6 +142,24 @@ class AskFailureTests {
 		assertThat(cluster.ask("self", "count").payload(1).timeout(Eventually.TIMEOUT).answer(Integer.class)).isOne();
 	}
 
+	@Test
+	void aListenerInAChildContextThatReplacedAnotherIsAHandler() {
+		ConfigurableApplicationContext parent = this.applications.start("self");
+		ClusterTemplate cluster = parent.getBean(ClusterTemplate.class);
+		try (ConfigurableApplicationContext _ = TestApplications.of(MembershipAutoConfiguration.class)
+			.withParent(parent)
+			.run()) {
+			assertThat(failureOf(cluster, "self", "later", "")).isInstanceOf(QueryRejectedException.class);
+		}
+		try (ConfigurableApplicationContext _ = TestApplications
+			.of(MembershipAutoConfiguration.class, SilentListener.class)
+			.withParent(parent)
+			.run()) {
+			assertThatExceptionOfType(QueryTimeoutException.class)
+				.isThrownBy(() -> cluster.ask("self", "later").timeout(Duration.ofMillis(300)).answer(String.class));
+		}
+	}
+
 	private static QueryHandlerException failureOf(ClusterTemplate cluster, String member, String name,
 			String payload) {
 		return catchThrowableOfType(QueryHandlerException.class,
