@@ -51,3 +51,5 @@ mutant 'an unreachable holder counts as lost' UnreachableHolderTests#theFetchFai
   CatchUp.java 'hiddenHolder().isEmpty() && ' ''
 mutant 'a lost host behind NAT stops its replacement' UnreachableHolderTests#aReplacementStartsIfTheHostIsLostAfterTheAdmission \
   SeedAliases.java 'this.aliases.remove(alias.address);' ''
+mutant 'a holder that has answered is still blamed' UnreachableHolderTests#aHolderThatHasBecomeReachableIsNotBlamedForAStateThatFails \
+  CatchUp.java $'(String member) {\n\t\tthis.lastHiddenHolder = null;' '(String member) {'

@@ -5,8 +5,12 @@ import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.membership.Addresses;
@@ -63,6 +67,26 @@ class UnreachableHolderTests {
 		advance(secondsBefore);
 		openMap(member, "orders");
 		assertThatFetchFails(member, old);
+	}
+
+	@Test
+	void aHolderThatHasBecomeReachableIsNotBlamedForAStateThatFails() {
+		SimulatedMember old = holder(WRONG_ADDRESS);
+		InternalChannels.of(Channels.of(old.cluster()))
+			.open(StateChannelConfig.of("state"), new UnmergeableState(), Audience.APPLICATION);
+		this.world.await(whenFetched(old));
+		AtomicReference<InetSocketAddress> route = new AtomicReference<>(this.world.simulation().nextAddress());
+		forward(route::get, old);
+		SimulatedMember member = start("new", old.address());
+		InternalChannels.of(Channels.of(member.cluster()))
+			.open(StateChannelConfig.of("state"), new UnmergeableState(), Audience.APPLICATION);
+		CompletableFuture<?> fetched = whenFetched(member);
+		advance(20);
+		assertThat(member.alive()).doesNotContain("old");
+		route.set(new InetSocketAddress(InetAddress.ofLiteral("203.0.113.9"), 7946));
+		advance(42);
+		assertThat(fetched.exceptionNow()).hasMessageContaining("a state that fails")
+			.hasMessageNotContaining("membership.advertise-address");
 	}
 
 	@Test
@@ -202,16 +226,20 @@ class UnreachableHolderTests {
 	/** Returns another address at which the members that start later reach one. */
 	private InetSocketAddress secondAddressOf(SimulatedMember member) {
 		InetSocketAddress address = this.world.simulation().nextAddress();
-		InternalSimulation.of(this.world.simulation())
-			.decorateTransports((factory) -> (options) -> forwarding(factory.bind(options), address, member.address()));
+		forward(() -> address, member);
 		return address;
 	}
 
-	private static Transport forwarding(Transport transport, InetSocketAddress from, InetSocketAddress to) {
+	private void forward(Supplier<InetSocketAddress> from, SimulatedMember to) {
+		InternalSimulation.of(this.world.simulation())
+			.decorateTransports((factory) -> (options) -> forwarding(factory.bind(options), from, to.address()));
+	}
+
+	private static Transport forwarding(Transport transport, Supplier<InetSocketAddress> from, InetSocketAddress to) {
 		return (Transport) Proxy.newProxyInstance(Transport.class.getClassLoader(), new Class<?>[] { Transport.class },
 				(_, method, arguments) -> {
-					if (arguments != null && from.equals(arguments[0])) {
-						arguments[0] = to;
+					if (arguments != null) {
+						Collections.replaceAll(Arrays.asList(arguments), from.get(), to);
 					}
 					return method.invoke(transport, arguments);
 				});
@@ -230,6 +258,20 @@ class UnreachableHolderTests {
 
 	private static CompletableFuture<?> whenFetched(SimulatedMember member) {
 		return InternalChannels.of(Channels.of(member.cluster())).whenFetched();
+	}
+
+	private static final class UnmergeableState implements ReplicatedState {
+
+		@Override
+		public void merge(byte[] change) {
+			throw new IllegalStateException("Cannot merge");
+		}
+
+		@Override
+		public byte[] snapshot() {
+			return new byte[] { 1 };
+		}
+
 	}
 
 	private static final class EmptyState implements ReplicatedState {
