@@ -32,6 +32,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.test.util.ReflectionTestUtils;
 
@@ -146,18 +147,24 @@ class AskFailureTests {
 	void aListenerInAChildContextThatReplacedAnotherIsAHandler() {
 		ConfigurableApplicationContext parent = this.applications.start("self");
 		ClusterTemplate cluster = parent.getBean(ClusterTemplate.class);
-		try (ConfigurableApplicationContext _ = TestApplications.of(MembershipAutoConfiguration.class)
-			.withParent(parent)
-			.run()) {
+		try (ConfigurableApplicationContext _ = plainChildOf(parent, MembershipAutoConfiguration.class)) {
 			assertThat(failureOf(cluster, "self", "later", "")).isInstanceOf(QueryRejectedException.class);
 		}
-		try (ConfigurableApplicationContext _ = TestApplications
-			.of(MembershipAutoConfiguration.class, SilentListener.class)
-			.withParent(parent)
-			.run()) {
+		try (ConfigurableApplicationContext _ = plainChildOf(parent, MembershipAutoConfiguration.class,
+				SilentListener.class)) {
 			assertThatExceptionOfType(QueryTimeoutException.class)
 				.isThrownBy(() -> cluster.ask("self", "later").timeout(Duration.ofMillis(300)).answer(String.class));
 		}
+	}
+
+	/** Spring Boot would leave a listener in the parent for each child. */
+	private static ConfigurableApplicationContext plainChildOf(ConfigurableApplicationContext parent,
+			Class<?>... sources) {
+		AnnotationConfigApplicationContext child = new AnnotationConfigApplicationContext();
+		child.setParent(parent);
+		child.register(sources);
+		child.refresh();
+		return child;
 	}
 
 	private static QueryHandlerException failureOf(ClusterTemplate cluster, String member, String name,
