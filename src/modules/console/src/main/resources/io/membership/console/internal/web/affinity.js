@@ -18,10 +18,10 @@ export const balancing = {several: false, movedFrom: null};
 const others = new Map();
 
 /**
- * How many more responses in a row show that a member that has stopped answering gets no requests. If it is frozen, a balancer
- * keeps giving it some. A time would run out in a hidden tab, which sends none.
+ * The responses since a member has stopped answering or a request has timed out, or null if no member has stopped. If it is
+ * frozen, a balancer keeps giving it requests. A time would run out in a hidden tab, which sends none.
  */
-let responsesUntilGone = 0;
+let responsesSinceLoss = null;
 
 /** Two processes can have the same name for a while. The page would otherwise alternate between them. */
 const earlierRuns = new Set();
@@ -52,7 +52,9 @@ export function heard(sender) {
   if (!sender || !pinned) {
     return;
   }
-  responsesUntilGone = Math.max(0, responsesUntilGone - 1);
+  if (responsesSinceLoss !== null) {
+    responsesSinceLoss++;
+  }
   if (isSame(sender, pinned)) {
     missedSince = 0;
     balancing.several ||= answering() > 1;
@@ -63,7 +65,7 @@ export function heard(sender) {
 
 /** Records that a request got no response in time. */
 export function timedOut() {
-  responsesUntilGone &&= GONE_RESPONSES;
+  responsesSinceLoss &&= 0;
 }
 
 /** Returns the number of members that have recently answered at this address. */
@@ -74,12 +76,12 @@ export function answering() {
 
 function forget(name) {
   others.delete(name);
-  responsesUntilGone = GONE_RESPONSES;
+  responsesSinceLoss = 0;
 }
 
 /** Returns the number of members that a request may reach, whether they answer or not. */
 export function targets() {
-  return answering() + Math.sign(responsesUntilGone);
+  return answering() + Number(responsesSinceLoss !== null && responsesSinceLoss < GONE_RESPONSES);
 }
 
 /** Extends a time limit for the detours through other members. */
@@ -126,7 +128,7 @@ export function pin(sender) {
   } else if (pinned) {
     Object.assign(balancing, {several: false, movedFrom: pinned.name});
     others.clear();
-    responsesUntilGone = GONE_RESPONSES;
+    responsesSinceLoss = 0;
   }
   pinned = sender;
   missedSince = 0;

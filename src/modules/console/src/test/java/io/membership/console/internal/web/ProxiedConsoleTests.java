@@ -175,11 +175,43 @@ class ProxiedConsoleTests extends BrowserTestSupport {
 	@Test
 	void aSlowMemberThatAnswersAloneIsNotAskedAgain() {
 		open(Unit.REQUEST, "#members");
-		assertIsAskedOnceWhileItIsSlow(this.own);
+		assertThat(attemptsWhileSlow(this.own)).isOne();
 	}
 
 	@Test
 	void aSlowMemberThatHasAnsweredAloneSinceAMoveIsNotAskedAgain() {
+		moveAndReadUntilPatient();
+		assertThat(attemptsWhileSlow(this.second)).isOne();
+	}
+
+	/**
+	 * A balancer of connections can lead to a frozen member after any number of reads.
+	 */
+	@Test
+	void aTimeoutLongAfterAMoveEndsThePatienceAgain() {
+		moveAndReadUntilPatient();
+		assertThat(this.page
+			.call("""
+					async () => {
+						const send = fetch;
+						const limit = AbortSignal.timeout(10000);
+						let attempts = 0;
+						window.fetch = (url, options) => {
+							if (!url.includes('clusterkeys') || ++attempts > 2) {
+								return send(url, options);
+							}
+							// the first attempt has used up its time, and the second one hangs
+							return attempts === 1 ? Promise.reject(new DOMException('No response', 'TimeoutError'))
+								: new Promise((_, reject) => options.signal.onabort = () => reject(options.signal.reason));
+						};
+						const {get} = await import('./api.js');
+						await Promise.race([get('clusterkeys', '', {}, 500), new Promise((resolve) => limit.onabort = resolve)]);
+						return attempts;
+					}""")
+			.asInt()).isGreaterThan(2);
+	}
+
+	private void moveAndReadUntilPatient() {
 		open(Unit.REQUEST, "#members");
 		this.balancer.route(this.second.port());
 		this.page.awaitTexts("#self", "shop-2");
@@ -190,10 +222,9 @@ class ProxiedConsoleTests extends BrowserTestSupport {
 						await get('clusterkeys');
 					}
 				}""");
-		assertIsAskedOnceWhileItIsSlow(this.second);
 	}
 
-	private void assertIsAskedOnceWhileItIsSlow(ConsoleStub member) {
+	private int attemptsWhileSlow(ConsoleStub member) {
 		member.running = new CompletableFuture<>();
 		this.page.call("""
 				() => {
@@ -210,7 +241,7 @@ class ProxiedConsoleTests extends BrowserTestSupport {
 					});
 				}""");
 		member.running.complete(true);
-		assertThat(this.page.call("() => keys.then(() => attempts)").asInt()).isOne();
+		return this.page.call("() => keys.then(() => attempts)").asInt();
 	}
 
 	@Test
