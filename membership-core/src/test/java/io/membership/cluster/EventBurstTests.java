@@ -224,7 +224,7 @@ class EventBurstTests extends ClusterScenario {
 		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(Counter.EVENTS_TOO_OLD)).isZero();
 	}
 
-	@Tag("ci")
+	@Tag("slow")
 	@ParameterizedTest
 	@CsvSource({ "4, 2, 5120", "10, 10, 1000", "50, 5, 600" })
 	void burstsOfSeveralSendersBeyondTheLamportBufferAreThrottledAndLoseNothing(int members, int senders, int count) {

@@ -66,7 +66,7 @@ class StarvedMemberTests {
 		cutOffTheOldest(members, 1);
 	}
 
-	@Tag("ci")
+	@Tag("slow")
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 5 })
 	void theNextInLineTakesOverWhenTheOldestIsCutOffWithManySeeds(int members) {

@@ -63,7 +63,7 @@ class RolloutTests {
 		new Rollout(seed, ALL_KINDS).play();
 	}
 
-	@Tag("ci")
+	@Tag("slow")
 	@ParameterizedTest(name = "seed {0}")
 	@MethodSource("seeds")
 	void manyRolloutsKeepEveryWriteAndRepeatNoTrigger(long seed) {
