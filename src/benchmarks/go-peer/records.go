@@ -13,7 +13,7 @@ import (
 	"time"
 )
 
-const implementation = "go-memberlist-0.2.2"
+const implementation = "go-memberlist"
 
 // recorder prints measurements.
 type recorder struct{ o options }
