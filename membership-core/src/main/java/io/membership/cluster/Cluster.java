@@ -133,14 +133,15 @@ public interface Cluster extends Membership {
 	CompletableFuture<@Nullable Void> publish(String name, byte[] payload, boolean coalesce);
 
 	/**
-	 * Leaves the cluster: waits until earlier user events have been gossiped, announces
-	 * an intent, so other members do not mistake the leave for a failure, and then leaves
-	 * the gossip layer. The member keeps answering until {@link #shutdown()}. It accepts
-	 * no further events, queries or tags.
-	 * @return completes when the leave has been gossiped, at the latest after
-	 * {@link LeaveConfig#broadcastTimeout()} plus {@link LeaveConfig#propagateDelay()};
-	 * immediately if there is no other member, or this one has left before. Fails with an
-	 * {@link IllegalStateException} while another leave is in progress
+	 * Leaves the cluster, after sending the user events that are still queued. Another
+	 * member can see the leave before an event whose first copy it has missed. If there
+	 * are Serf agents, the leave waits until the events have been gossiped. The member
+	 * keeps answering until {@link #shutdown()}. It accepts no further events, queries or
+	 * tags. A call during a leave awaits that leave.
+	 * @return completes when the events and the leave have been gossiped, at the latest
+	 * after {@link LeaveConfig#broadcastTimeout()} plus
+	 * {@link LeaveConfig#propagateDelay()}; immediately if there is no other member, or
+	 * this one has left before
 	 */
 	CompletableFuture<@Nullable Void> leave();
 

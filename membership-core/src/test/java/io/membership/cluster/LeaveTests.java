@@ -84,6 +84,29 @@ class LeaveTests extends ClusterScenario {
 		assertAllSawItLeave(node(1));
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aSecondLeaveAwaitsTheFirstEvenIfThatCallerHasGivenUp(boolean announced) {
+		form(2);
+		Cluster cluster = node(1).cluster();
+		if (announced) {
+			finish(cluster.announceLeave());
+		}
+		cluster.leave().cancel(false);
+		this.world.advance(Duration.ofMillis(10));
+		assertThat(cluster.state()).isEqualTo(LifecycleState.LEAVING);
+		finish(cluster.leave());
+		assertThat(cluster.state()).isEqualTo(LifecycleState.LEFT);
+	}
+
+	@Test
+	void aShutdownFailsEachPendingLeave() {
+		form(2);
+		var leaves = List.of(node(1).cluster().leave(), node(1).cluster().leave());
+		node(1).cluster().shutdown();
+		assertThat(leaves).allSatisfy((leave) -> assertThat(failure(leave)).isInstanceOf(IllegalStateException.class));
+	}
+
 	@Test
 	void membersThatLeaveAtTheSameTimeDoNotWaitForEachOther() {
 		form(5);

@@ -425,7 +425,6 @@ class MemberLifecycleTests extends ClusterScenario {
 		assertThat(cluster.state()).isEqualTo(LifecycleState.ALIVE);
 		CompletableFuture<?> leaving = cluster.leave();
 		assertThat(cluster.state()).isEqualTo(LifecycleState.LEAVING);
-		assertThat(failure(cluster.leave())).hasMessage("Leave already in progress");
 		finish(leaving);
 		assertThat(cluster.state()).isEqualTo(LifecycleState.LEFT);
 		assertThat(finish(cluster.leave())).isNull();

@@ -68,6 +68,9 @@ public final class OutgoingEvents {
 	/** Runs when no event is left to send. */
 	private @Nullable Runnable onAllSent;
 
+	/** Whether {@link #onAllSent} also waits for the events in flight. */
+	private boolean awaitsGossip;
+
 	private boolean sendScheduled;
 
 	public OutgoingEvents(ClusterContext context, UserEvents events, Members members,
@@ -96,10 +99,18 @@ public final class OutgoingEvents {
 		sendQueuedEvents();
 	}
 
-	/** Runs an action once all events have been sent and gossiped. */
+	/**
+	 * Runs an action once all events have left the send queue. Replaces a waiting action.
+	 */
 	public void whenAllSent(Runnable action) {
 		this.onAllSent = action;
 		sendQueuedEvents();
+	}
+
+	/** Like {@link #whenAllSent}, but also waits until their gossip has ended. */
+	public void whenAllGossiped(Runnable action) {
+		this.awaitsGossip = true;
+		whenAllSent(action);
 	}
 
 	/**
@@ -167,7 +178,7 @@ public final class OutgoingEvents {
 			sendOrRetain(queued.content(), queued.result());
 		}
 		Runnable action = this.onAllSent;
-		if (action != null && this.sendQueue.isEmpty() && (this.inFlightCount == 0 || alone)) {
+		if (action != null && this.sendQueue.isEmpty() && (!this.awaitsGossip || this.inFlightCount == 0 || alone)) {
 			this.onAllSent = null;
 			action.run();
 		}

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.membership.MemberStatus;
 import io.membership.cluster.Cluster;
+import io.membership.cluster.LeaveConfig;
 import io.membership.cluster.LifecycleState;
 import io.membership.cluster.internal.base.ClusterContext;
 import io.membership.cluster.internal.base.Lifecycle;
@@ -51,10 +52,10 @@ final class LeaveCoordinator {
 
 	private final LoopCalls loopCalls;
 
-	/** Whether the leave has been announced, but has not begun. */
-	private final AtomicBoolean repeatingLeaveIntent = new AtomicBoolean();
+	/** Completes on the event loop when this member has left. */
+	private final CompletableFuture<@Nullable Void> left = new CompletableFuture<>();
 
-	private volatile boolean leaveBegun;
+	private final AtomicBoolean leaveBegun = new AtomicBoolean();
 
 	LeaveCoordinator(ClusterContext context, Lifecycle lifecycle, LayerContext gossip, Intents intents,
 			OutgoingEvents outgoingEvents, LoopCalls loopCalls) {
@@ -68,13 +69,7 @@ final class LeaveCoordinator {
 
 	/** Announces the leave in advance, see {@link InternalCluster#announceLeave()}. */
 	CompletableFuture<@Nullable Void> announceLeave() {
-		// Set the flag before changing the state. Otherwise, a concurrent leave() could
-		// see LEAVING without the flag, and fail with "Leave already in progress".
-		if (this.lifecycle.state() != LifecycleState.ALIVE || this.repeatingLeaveIntent.getAndSet(true)) {
-			return CompletableFuture.completedFuture(null);
-		}
 		if (!this.lifecycle.tryTransition(LifecycleState.ALIVE, LifecycleState.LEAVING)) {
-			this.repeatingLeaveIntent.set(false);
 			return CompletableFuture.completedFuture(null);
 		}
 		return this.loopCalls.call((result) -> {
@@ -90,7 +85,7 @@ final class LeaveCoordinator {
 	 * do not learn it by push/pull.
 	 */
 	private void repeatLeaveIntent(int ticks, int knownMembers) {
-		if (this.repeatingLeaveIntent.get()) {
+		if (!hasLeaveBegun()) {
 			int members = this.gossip.memberlist().count(MemberStatus.ALIVE);
 			if (ticks % CHECKS_PER_INTENT_REPEAT == 0 || members > knownMembers) {
 				this.intents.broadcastLeave(this.context.name(), false, () -> {
@@ -102,43 +97,56 @@ final class LeaveCoordinator {
 
 	/** Leaves the cluster, see {@link Cluster#leave()}. */
 	CompletableFuture<@Nullable Void> leave() {
-		this.leaveBegun = true;
+		boolean first = !this.leaveBegun.getAndSet(true);
 		// After a lost name conflict, leave without announcing it. The cluster would
 		// apply the announcement to the node that won the name.
 		this.lifecycle.tryTransition(LifecycleState.NAME_LOST, LifecycleState.LEFT);
-		boolean first = this.lifecycle.tryTransition(LifecycleState.ALIVE, LifecycleState.LEAVING);
-		boolean announced = this.repeatingLeaveIntent.getAndSet(false)
-				&& this.lifecycle.state() == LifecycleState.LEAVING;
-		if (!first && !announced) {
-			return switch (this.lifecycle.state()) {
-				case LEFT -> CompletableFuture.completedFuture(null);
-				case LEAVING -> CompletableFuture.failedFuture(new IllegalStateException("Leave already in progress"));
-				default -> CompletableFuture.failedFuture(new IllegalStateException("Leave called after Shutdown"));
-			};
-		}
-		Duration limit = this.context.config().leave().propagateDelay();
-		return this.loopCalls.call((result) -> {
-			Runnable left = () -> {
-				this.lifecycle.tryTransition(LifecycleState.LEAVING, LifecycleState.LEFT);
-				result.complete(null);
-			};
-			AtomicBoolean begun = new AtomicBoolean();
-			Runnable leave = () -> {
-				if (!begun.getAndSet(true)) {
-					this.gossip.leave(this::broadcastLeaveIntent, limit, left);
-					this.context.schedule(limit, left);
+		this.lifecycle.tryTransition(LifecycleState.ALIVE, LifecycleState.LEAVING);
+		return switch (this.lifecycle.state()) {
+			case LEFT -> CompletableFuture.completedFuture(null);
+			case LEAVING -> this.loopCalls.call((result) -> {
+				this.left.thenAccept(result::complete);
+				if (first) {
+					beginLeave(this.context.config().leave());
 				}
-			};
-			this.context.schedule(this.context.config().leave().broadcastTimeout(), leave);
-			this.outgoingEvents.whenAllSent(() -> this.gossip.flushExtension(leave));
-		});
+			});
+			default -> CompletableFuture.failedFuture(new IllegalStateException("Leave called after Shutdown"));
+		};
+	}
+
+	/**
+	 * Leaves once the events have been gossiped, and notifies the members as soon as the
+	 * events have been sent. Leaving at that point would use up the events' transmissions
+	 * within milliseconds, so that a brief outage would lose both them and the leave.
+	 */
+	private void beginLeave(LeaveConfig config) {
+		AtomicBoolean begun = new AtomicBoolean();
+		Runnable leave = () -> {
+			if (!begun.getAndSet(true)) {
+				this.gossip.leave(this::broadcastLeaveIntent, config.propagateDelay(), this::completeLeave);
+				this.context.schedule(config.propagateDelay(), this::completeLeave);
+			}
+		};
+		this.context.schedule(config.broadcastTimeout(), leave);
+		this.outgoingEvents.whenAllSent(() -> this.gossip.flushExtension(() -> {
+			this.outgoingEvents.whenAllGossiped(leave);
+			// A Serf agent would report a failure, because it has not seen the intent.
+			if (!begun.get() && !this.gossip.hasThirdPartyMembers()) {
+				this.gossip.sendLeaveAhead();
+			}
+		}));
+	}
+
+	private void completeLeave() {
+		this.lifecycle.tryTransition(LifecycleState.LEAVING, LifecycleState.LEFT);
+		this.left.complete(null);
 	}
 
 	/**
 	 * Returns whether {@link #leave()} has been called; an announcement does not count.
 	 */
 	boolean hasLeaveBegun() {
-		return this.leaveBegun;
+		return this.leaveBegun.get();
 	}
 
 	/** Declares a failed member left, see {@link Cluster#forceLeave}. */

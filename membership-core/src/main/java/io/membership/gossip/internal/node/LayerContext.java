@@ -115,6 +115,13 @@ public final class LayerContext {
 	}
 
 	/**
+	 * Sends each member a direct copy of the gossip-level leave, before {@link #leave}.
+	 */
+	public void sendLeaveAhead() {
+		this.parts.gossiper.sendDirectOnly(this.parts.self.beginLeave());
+	}
+
+	/**
 	 * Adds a member of a snapshot, to rejoin through it. Call it when the layer starts.
 	 * @param address IP address and port, as {@code host:port}
 	 */

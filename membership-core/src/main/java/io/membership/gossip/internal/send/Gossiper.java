@@ -96,6 +96,17 @@ public final class Gossiper {
 		scheduleRound(this.context.runtime().random().nextLong(gossipIntervalNanos()));
 	}
 
+	/**
+	 * Sends each member a direct copy of a message, after the waiting ones. It starts no
+	 * early round.
+	 */
+	public void sendDirectOnly(byte[] encoded) {
+		if (this.context.config().gossip().direct()) {
+			this.queues.queueDirectCopy(encoded);
+			this.directCopies.onBroadcastQueued();
+		}
+	}
+
 	private void onBroadcastQueued() {
 		this.directCopies.onBroadcastQueued();
 		if (!this.roundScheduled) {

@@ -151,6 +151,15 @@ public final class LocalMember {
 	}
 
 	/**
+	 * Stops refuting, which would supersede the leave.
+	 * @return the encoded leave message
+	 */
+	public byte[] beginLeave() {
+		this.leaving = true;
+		return MessageCodec.encode(new Message.Dead(this.incarnation, this.context.name(), this.context.name()));
+	}
+
+	/**
 	 * Marks this member as left.
 	 * @param sent called when that has been sent and gossiped
 	 */
@@ -179,11 +188,12 @@ public final class LocalMember {
 	}
 
 	/**
-	 * Refutes a suspect or dead message about this member, unless it is unreachable.
+	 * Refutes a suspect or dead message about this member, unless it is leaving or
+	 * unreachable.
 	 * @param from the accuser; this member's own name for an entry of a push/pull
 	 */
 	void onAccusation(NodeRecord self, long accused, String from) {
-		if (this.reachability.permitRefutationOrWithdraw()) {
+		if (!this.leaving && this.reachability.permitRefutationOrWithdraw()) {
 			logger.atLevel(this.refutationWarningLimit.tryAcquire(this.context.now()) ? Level.WARN : Level.DEBUG)
 				.log("Refuting a report from {} that this member does not respond",
 						this.context.isSelf(from) ? "another member" : SafeText.of(from));
