@@ -1,9 +1,11 @@
 package io.membership.gossip.internal.state;
 
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.membership.MemberStatus;
 import io.membership.gossip.Memberlists;
@@ -49,6 +51,45 @@ class LocalOutagesTests {
 		this.reports.clear();
 		isolate(isolated, 30);
 		assertThat(this.reports).containsOnlyOnce(isolated.name());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "SERF,2,15", "SERF,3,15", "SERF,5,30", "MEMBERLIST,2,30", "MEMBERLIST,3,15", "MEMBERLIST,5,15" })
+	void eachIsolationOfAMemberThatChangesItsTagsIsReportedOnce(Protocol protocol, int size, int seconds) {
+		SimulatedMember member = form(protocol, size);
+		for (int outage = 0; outage < 10; outage++) {
+			this.cluster.partition(member);
+			for (int second = 0; second < seconds + 60; second++) {
+				if (second == seconds) {
+					this.cluster.heal();
+				}
+				if (second % 5 == outage % 5) {
+					changeTags(protocol, member, outage + "-" + second);
+				}
+				run(1);
+			}
+			assertThat(this.reports).as("outage %d", outage).containsOnlyOnce(member.name());
+			this.reports.clear();
+		}
+	}
+
+	/** An alive message that a Serf agent has relayed has the run ID 0. */
+	@ParameterizedTest
+	@CsvSource({ "7,7,1", "7,0,1", "7,8,0", "0,0,0" })
+	void aRevivedMemberGetsTheVerdictUnlessItHasRestartedOrIsASerfAgent(long failedRun, long aliveRun, int verdicts) {
+		ScriptedPeer peer = scriptedPeer();
+		SimulatedMember member = this.cluster.member(1);
+		peer.tell(member, alive(peer, 2, failedRun));
+		peer.acks = false;
+		peer.acksOnStreams = false;
+		this.cluster.await("the peer fails", () -> member.statusOf(peer.name) == MemberStatus.FAILED,
+				Duration.ofMinutes(1));
+		run(5);
+		peer.heard.clear();
+		peer.tell(member, alive(peer, 3, aliveRun));
+		this.cluster.advance(Duration.ofMillis(100));
+		assertThat(member.statusOf(peer.name)).isEqualTo(MemberStatus.ALIVE);
+		assertThat(peer.heard(Message.Dead.class)).hasSize(verdicts);
 	}
 
 	@ParameterizedTest
@@ -290,6 +331,20 @@ class LocalOutagesTests {
 		run(seconds);
 		this.cluster.heal();
 		run(120);
+	}
+
+	private static void changeTags(Protocol protocol, SimulatedMember member, String value) {
+		if (protocol == Protocol.SERF) {
+			member.cluster().updateTags(Map.of("load", value));
+		}
+		else {
+			member.memberlist().updateMetadata(value.getBytes(StandardCharsets.UTF_8));
+		}
+	}
+
+	private static Message.Alive alive(ScriptedPeer peer, long incarnation, long run) {
+		return new Message.Alive(incarnation, peer.name, peer.address.getAddress().getAddress(), peer.address.getPort(),
+				null, ScriptedPeer.VSN, (run != 0) ? Message.Alive.CAPABILITY_RECIPIENT_CHECK : 0, run);
 	}
 
 	/** Ends a process without the evidence of an exit. */
