@@ -19,7 +19,7 @@ mutant 'a wait that begins after a refusal passes' SeedEvidenceTests#aRefusalFai
 mutant 'a pause counts toward the grace' ArrivalTests#aPauseOfTheMemberDoesNotUseUpItsGrace \
   Arrival.java 'paused > CHECK_INTERVAL.toNanos()' 'false'
 mutant 'a failed merge is an admission' JoinEvidenceTests#aMergeThatFailsProvesNothing \
-  JoinEvidence.java 'Fact.ADMITTED, succeeded)' 'Fact.ADMITTED, true)'
+  JoinEvidence.java 'Fact.ADMITTED, admitted)' 'Fact.ADMITTED, true)'
 
 mutant 'the startup waits for no map' MapWaitTests#eachStepOfTheStartupWaitsForTheMaps \
   StateWait.java 'this.enabled = isEnabled(runtime);' 'this.enabled = false;'
@@ -37,8 +37,12 @@ mutant 'a map can be read before the fetch' MapWaitTests#eachStepOfTheStartupWai
   MapEventPublisher.java 'deferLoaders(runtime.waitsForJoin())' 'deferLoaders(false)'
 mutant 'an unknown name is absent without a direct lookup' FirstStartTests#withoutADirectLookupAMemberFindsItsClusterAfterAnOutage \
   SystemDns.java 'if (!addresses.isEmpty()) {' 'if (true) {'
-mutant 'a missing name is absent without a network' FirstStartTests#withoutANetworkAMissingNameCostsTheMinute \
-  SeedListing.java 'this.notFound = true;' ''
+mutant 'a missing name is absent without a network' FirstStartTests#withoutANetworkAMissingNameFailsTheStart \
+  SeedListing.java 'return lookup.error() == null' 'return true'
+mutant 'an empty provider is an answer without a network' FirstStartTests#withoutANetworkAMissingNameFailsTheStart \
+  SeedListing.java 'this.distrustsEmptyAnswer = true;' ''
+mutant 'another host admits a member that advertises loopback' MissingNetworkTests#aClusterThatConnectsDuringTheWaitDoesNotAdmitTheMember \
+  JoinEvidence.java 'this.offline && peers()' 'false && peers()'
 mutant 'the hosts file shows that the name server works' FirstStartTests#theHostsFileDoesNotShowThatTheNameServerWorks \
   SeedListing.java '.filter(this::isKnownToNameServer)' ''
 mutant 'the own name excuses the names of another domain' FirstStartTests#theOwnNameSaysNothingAboutAnotherDomain \

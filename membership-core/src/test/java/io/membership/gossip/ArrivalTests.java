@@ -182,10 +182,7 @@ class ArrivalTests {
 		assertThat(startup).isNotDone();
 		advance(0.2);
 		assertThat(state(member)).isEqualTo(ArrivalState.REFUSED);
-		assertThat(failure(startup)).contains(property);
-		if (!difference.equals("name")) {
-			assertThat(failure(startup)).doesNotContain("stop all members");
-		}
+		assertThat(failure(startup)).contains(property).doesNotContain("stop all members");
 		assertThat(state(old)).isEqualTo(ArrivalState.FIRST);
 	}
 

@@ -57,9 +57,9 @@ class MistakeTests {
 	@ValueSource(booleans = { false, true })
 	void aWrongClusterNameIsReportedByTheMemberThatJoins(boolean encrypted) {
 		this.cluster.startMemberlist("a", (config) -> key(config, encrypted).withLabel("red"));
-		assertThat(first(join("b", (config) -> key(config, encrypted).withLabel("blue")))).isEqualTo(SEED
-				+ " belongs to a cluster of another name. Compare membership.cluster-name of both members."
-				+ " If it is a Serf agent, which cannot have a cluster name, stop all members and remove membership.cluster-name.");
+		assertThat(first(join("b", (config) -> key(config, encrypted).withLabel("blue"))))
+			.isEqualTo(SEED + " belongs to a cluster of another name. Compare membership.cluster-name of both members."
+					+ " It may also be a Serf agent, which cannot have a cluster name.");
 	}
 
 	@ParameterizedTest

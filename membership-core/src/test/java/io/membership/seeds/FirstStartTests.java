@@ -1,6 +1,7 @@
 package io.membership.seeds;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -15,8 +16,10 @@ import java.util.function.UnaryOperator;
 
 import io.membership.gossip.ArrivalState;
 import io.membership.gossip.Delegates;
+import io.membership.gossip.FakeNetwork;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Memberlists;
+import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.dns.JndiDns;
 import io.membership.internal.runtime.dns.SearchDomains;
 import io.membership.internal.runtime.dns.SystemDns;
@@ -151,7 +154,8 @@ class FirstStartTests {
 		this.system.put("localhost", loopback);
 		register("localhost", loopback);
 		this.dns.replying(SERVFAIL, "node-2").replying(SERVFAIL, ".lan");
-		assertStartsAfterTheMinute(startWithoutNetwork(seeds("localhost", "node-2")));
+		giveTheHostANetwork();
+		assertStartsAfterTheMinute(startAdvertisingLoopback(seeds("localhost", "node-2")));
 	}
 
 	@Test
@@ -174,19 +178,19 @@ class FirstStartTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	@Verifies("startup-missing-answers")
-	void withoutANetworkAMissingNameCostsTheMinute(boolean provider) {
+	void withoutANetworkAMissingNameFailsTheStart(boolean provider) {
 		use("nameserver 127.0.0.53");
 		this.dns.replying(SERVFAIL, "");
 		UnaryOperator<MemberlistConfig> seeds = provider
 				? (config) -> config.withSeeds((each) -> each.withProvider(List::of)) : seeds("node-1", "node-2");
-		assertStartsAfterTheMinute(startWithoutNetwork(seeds));
+		assertFailsAfterTheMinute(startAdvertisingLoopback(seeds));
 	}
 
 	@Test
 	void withoutANetworkSeedsOnLoopbackCostNothing() {
 		use("nameserver 127.0.0.53");
 		this.system.put("localhost", InetAddress.getLoopbackAddress());
-		assertStartsAfterTheGrace(startWithoutNetwork(seeds("localhost:7002")));
+		assertStartsAfterTheGrace(startAdvertisingLoopback(seeds("localhost:7002")));
 	}
 
 	private void assertStartsAfterTheGrace(SimulatedMember member) {
@@ -196,6 +200,11 @@ class FirstStartTests {
 	private void assertStartsAfterTheMinute(SimulatedMember member) {
 		assertThat(stateAfter(59, member)).isEqualTo(ArrivalState.SEARCHING);
 		assertThat(stateAfter(3, member)).isEqualTo(ArrivalState.FIRST);
+	}
+
+	private void assertFailsAfterTheMinute(SimulatedMember member) {
+		assertThat(stateAfter(59, member)).isEqualTo(ArrivalState.SEARCHING);
+		assertThat(stateAfter(3, member)).isEqualTo(ArrivalState.FAILED);
 	}
 
 	private ArrivalState stateAfter(int seconds, SimulatedMember member) {
@@ -231,7 +240,18 @@ class FirstStartTests {
 		return this.cluster.startMemberlist("new", this.own, seeds(hosts), Delegates.none());
 	}
 
-	private SimulatedMember startWithoutNetwork(UnaryOperator<MemberlistConfig> seeds) {
+	private void giveTheHostANetwork() {
+		FakeNetwork network = new FakeNetwork().link("eth0", 2, this.own.getHostString());
+		InternalSimulation.of(this.cluster.simulation()).decorateTransports((factory) -> (options) -> {
+			Transport transport = factory.bind(options);
+			return (Transport) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { Transport.class },
+					(proxy, method, arguments) -> method.getName().equals("hostNetwork") ? network
+							: method.invoke(transport, arguments));
+		});
+	}
+
+	/** A simulated host has no network interfaces, so such a member is offline. */
+	private SimulatedMember startAdvertisingLoopback(UnaryOperator<MemberlistConfig> seeds) {
 		return this.cluster.startMemberlist("new", this.own,
 				(config) -> seeds.apply(config)
 					.withNetwork((network) -> network.withAdvertiseAddress(InetAddress.getLoopbackAddress())),

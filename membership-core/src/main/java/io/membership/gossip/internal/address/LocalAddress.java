@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Supplier;
 
 import io.membership.gossip.MemberlistConfig;
@@ -20,9 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param bound the address that UDP and TCP are bound to
  * @param choiceReason why that address was chosen
  * @param network provides the other addresses of this machine
+ * @param offline whether the member listens beyond loopback, but advertises it, because
+ * this machine had no network. That lasts for the run, even if it gets one
  */
 public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound, String choiceReason,
-		HostNetwork network) {
+		HostNetwork network, boolean offline) {
 
 	/**
 	 * Chooses the address to advertise: the configured one, else the bound one, else, if
@@ -37,11 +40,11 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 			Supplier<? extends Collection<InetSocketAddress>> seeds) throws UnknownHostException {
 		InetAddress address = config.network().advertiseAddress();
 		String reason = "advertise-address";
+		AddressPicker picker = new AddressPicker(network);
 		if (address == null) {
 			address = bound.getAddress();
 			reason = "bind-address";
 			if (address.isAnyLocalAddress()) {
-				AddressPicker picker = new AddressPicker(network);
 				Collection<InetSocketAddress> resolved = seeds.get();
 				if (expectsOtherHosts(config)) {
 					picker.awaitNetwork(address, resolved, config.seeds().grace());
@@ -57,7 +60,9 @@ public record LocalAddress(InetSocketAddress advertised, InetSocketAddress bound
 		int port = (config.network().advertisePort() != 0) ? config.network().advertisePort() : bound.getPort();
 		// Drop the host name that the address may have been resolved from.
 		InetAddress unnamed = InetAddress.getByAddress(address.getAddress());
-		return new LocalAddress(new InetSocketAddress(unnamed, port), bound, reason, network);
+		boolean offline = address.isLoopbackAddress() && !bound.getAddress().isLoopbackAddress()
+				&& (config.network().advertiseAddress() == null || !picker.hasNetwork(bound.getAddress(), List.of()));
+		return new LocalAddress(new InetSocketAddress(unnamed, port), bound, reason, network, offline);
 	}
 
 	private static boolean expectsOtherHosts(MemberlistConfig config) {

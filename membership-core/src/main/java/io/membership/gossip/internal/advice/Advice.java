@@ -12,6 +12,10 @@ import io.membership.gossip.Diagnosis;
  */
 public record Advice(String problem, String action) {
 
+	public static final Advice NO_NETWORK = new Advice(
+			"This machine had no network address when the member started, so other hosts cannot reach it.",
+			"Start the application after its host has one. To run alone, set membership.bind-address=127.0.0.1 and clear the seeds.");
+
 	/** Describes a failed seed provider, from texts that are safe to display. */
 	public static Advice ofFailedProvider(String name, String error) {
 		return new Advice("The seed provider '" + name + "' has failed: " + error + ".",

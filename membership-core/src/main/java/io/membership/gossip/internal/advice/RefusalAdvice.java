@@ -22,8 +22,8 @@ import static java.util.Map.entry;
  */
 public final class RefusalAdvice {
 
-	private static final String CONNECTION_CLOSED_ACTION = "Its log may have the reason. Check the port in membership.join; Go "
-			+ "programs also do this if membership.cluster-name differs from their memberlist label.";
+	private static final String CONNECTION_CLOSED_ACTION = "Compare membership.encryption.keys and membership.cluster-name of both members. "
+			+ "If they are equal, read its log, and check the port in membership.join.";
 
 	private static final String WRONG_PORT_ACTION = "Set membership.join to the gossip port of that member (its membership.bind-port, 7946 by default).";
 
@@ -128,7 +128,7 @@ public final class RefusalAdvice {
 					"Set membership.transport.skip-inbound-label-check=false.");
 		}
 		else if (reason == WireDrop.LABEL_MISMATCH) {
-			advice = withSerfAgentAction(advice, config);
+			advice = withSerfAgentHint(advice, config);
 		}
 		return (advice != null) ? new Advice(peer + " " + advice.problem() + ".", advice.action()) : null;
 	}
@@ -141,8 +141,8 @@ public final class RefusalAdvice {
 	 */
 	public static @Nullable Advice of(IOException cause, String peer, MemberlistConfig config) {
 		if (cause instanceof EOFException) {
-			String tls = (config.transport().tls() != null) ? " So do peers without TLS. " + TLS_MISMATCH_ACTION : "";
-			return withSerfAgentAction(
+			String tls = (config.transport().tls() != null) ? " It may also lack TLS. " + TLS_MISMATCH_ACTION : "";
+			return withSerfAgentHint(
 					new Advice(peer + " closes the connection without an answer.", CONNECTION_CLOSED_ACTION + tls),
 					config);
 		}
@@ -170,16 +170,13 @@ public final class RefusalAdvice {
 		Advice advice = of(reason, peer, config);
 		// A Serf agent has no label and encrypts its error reply without one. A member
 		// with a label cannot decrypt that reply, even if both have the same key.
-		if (advice != null && reason == WireDrop.DECRYPTION_FAILED && !config.label().isEmpty()) {
-			return new Advice(advice.problem(), advice.action()
-					+ " If the keys are equal, it may be a Serf agent, which cannot have a cluster name.");
-		}
-		return advice;
+		return (reason == WireDrop.DECRYPTION_FAILED && refusal.application() == 0) ? withSerfAgentHint(advice, config)
+				: advice;
 	}
 
-	private static @Nullable Advice withSerfAgentAction(@Nullable Advice advice, MemberlistConfig config) {
-		return (advice == null || config.label().isEmpty()) ? advice : new Advice(advice.problem(), advice.action()
-				+ " If it is a Serf agent, which cannot have a cluster name, stop all members and remove membership.cluster-name.");
+	private static @Nullable Advice withSerfAgentHint(@Nullable Advice advice, MemberlistConfig config) {
+		return (advice == null || config.label().isEmpty()) ? advice : new Advice(advice.problem(),
+				advice.action() + " It may also be a Serf agent, which cannot have a cluster name.");
 	}
 
 	/**

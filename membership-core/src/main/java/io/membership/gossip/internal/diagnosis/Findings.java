@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 import io.membership.Addresses;
 import io.membership.MemberStatus;
@@ -57,6 +58,8 @@ public final class Findings {
 
 	private static final int MAX_MEMBER_FINDINGS = 5;
 
+	private static final Pattern PORT = Pattern.compile(":\\d+ ");
+
 	private final NodeContext context;
 
 	private final LocalAddress localAddress;
@@ -82,9 +85,14 @@ public final class Findings {
 
 	/** Returns the distinct problems, causes before symptoms. */
 	List<Diagnosis.Finding> toRankedList() {
-		Map<Advice, Instant> distinct = new LinkedHashMap<>();
-		this.findingsByRank.values().forEach((rank) -> rank.forEach(distinct::putIfAbsent));
-		return distinct.entrySet().stream().map((found) -> found.getKey().toFinding(found.getValue())).toList();
+		Map<String, Diagnosis.Finding> distinct = new LinkedHashMap<>();
+		for (Map<Advice, Instant> rank : this.findingsByRank.values()) {
+			rank.forEach((advice, at) -> distinct.putIfAbsent(advice.problem(), advice.toFinding(at)));
+		}
+		// A connection does not show its sender's port, so a peer can be listed twice.
+		List<String> withPort = distinct.keySet().stream().filter(PORT.asPredicate()).toList();
+		withPort.forEach((problem) -> distinct.remove(PORT.matcher(problem).replaceFirst(" ")));
+		return List.copyOf(distinct.values());
 	}
 
 	void checkCertificate() {
@@ -261,8 +269,11 @@ public final class Findings {
 	void checkDroppedTraffic(List<SeedCheck.Seed> seeds) {
 		for (Refusals.Drop drop : this.context.refusals().recentDrops()) {
 			Advice advice = RefusalAdvice.of(drop.reason(), drop.peer(), this.context.config());
-			if (advice != null && !hasJoinedSince(drop) && !isFromRespondingSeed(drop, seeds)) {
-				addIfRecent(Rank.REFUSAL, advice, drop.droppedAtNanos());
+			if (advice != null && !hasJoinedSince(drop) && !isFromRespondingSeed(drop, seeds)
+					&& addIfRecent(Rank.REFUSAL, advice, drop.droppedAtNanos()) > 0) {
+				// That is also why this peer closes connections without an answer.
+				Advice symptom = RefusalAdvice.of(new EOFException(), drop.peer(), this.context.config());
+				this.findingsByRank.values().forEach((rank) -> rank.remove(symptom));
 			}
 		}
 	}

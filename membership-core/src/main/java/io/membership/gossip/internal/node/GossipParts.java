@@ -265,7 +265,8 @@ public final class GossipParts implements FailureDeclarer, PushPullRequests, Nam
 		this.pushPull = new PushPull(this.context, this.table, this.streams, localState,
 				new StateMerger(this.context, this.table, this.aliveGate, aliveValidator,
 						this.queues.membershipUpdates(), this.delegateDispatcher, this));
-		JoinEvidence evidence = new JoinEvidence(this.context, this.table, this.delegateDispatcher.mergesState());
+		JoinEvidence evidence = new JoinEvidence(this.context, this.table, this.delegateDispatcher.mergesState(),
+				localAddress.offline());
 		this.seedAliases = new SeedAliases(this.context, this.table, this.pushPull);
 		Joiner joiner = new Joiner(this.context, this.table, this.pushPull, this.lostMembers, joins, this.self,
 				this.delegateDispatcher, evidence, this.pinger, this.streams, this.seedAliases);

@@ -277,7 +277,9 @@ public final class Arrival implements ArrivalSteps {
 	private void logEstablished() {
 		boolean first = this.state == ArrivalState.FIRST;
 		if (first) {
-			logger.info("This member has found no established member, so it is the first of its cluster");
+			int peers = this.table.othersCount();
+			logger.info("This member has found no established member, so it {}", (peers == 0)
+					? "is the first of its cluster" : "starts a cluster with " + peers + " other member(s)");
 			this.evidence.sourceFailure()
 				.ifPresent((advice) -> logger.warn("This member has started without all of its seeds. {}", advice));
 		}
@@ -295,6 +297,7 @@ public final class Arrival implements ArrivalSteps {
 					this.evidence.missingState(), "");
 			case NO_SEEDS -> combine("The seeds could not be looked up within a minute, so a cluster may be running.",
 					this.evidence.sourceFailure().orElseThrow(), "");
+			case NO_NETWORK -> Advice.NO_NETWORK;
 			default -> new Advice("The cluster's state has arrived, but a delegate has not handled it within a minute.",
 					"Take a thread dump to see where the delegate is blocked.");
 		};

@@ -54,16 +54,17 @@ public final class JoinEvidence {
 
 	private final MemberTable table;
 
+	private final boolean offline;
+
 	private int openMerges;
 
 	private boolean closed;
 
-	public JoinEvidence(NodeContext context, MemberTable table, boolean mergesState) {
+	public JoinEvidence(NodeContext context, MemberTable table, boolean mergesState, boolean offline) {
 		this.context = context;
 		this.table = table;
-		if (mergesState) {
-			this.settled.add(Fact.MERGES_STATE);
-		}
+		this.offline = offline;
+		add(this.settled, Fact.MERGES_STATE, mergesState);
 	}
 
 	SourceEvidence newSource() {
@@ -153,8 +154,13 @@ public final class JoinEvidence {
 		this.openMerges += awaited ? 1 : 0;
 		return (succeeded) -> {
 			this.openMerges -= awaited ? 1 : 0;
-			add(this.settled, Fact.ADMITTED, succeeded);
-			add(this.settled, Fact.ADMITTED_BY_OWN_APPLICATION, succeeded && ownApplication);
+			// A network that comes up during the search is too late: other hosts would
+			// send all else, such as a channel's state, to their own loopback address.
+			add(this.settled, Fact.NO_NETWORK,
+					this.offline && peers().anyMatch((peer) -> !peer.address().getAddress().isLoopbackAddress()));
+			boolean admitted = succeeded && !this.settled.contains(Fact.NO_NETWORK);
+			add(this.settled, Fact.ADMITTED, admitted);
+			add(this.settled, Fact.ADMITTED_BY_OWN_APPLICATION, admitted && ownApplication);
 			add(this.settled, Fact.STATE_MERGED, succeeded && hasState);
 		};
 	}
@@ -166,8 +172,8 @@ public final class JoinEvidence {
 
 	Set<Fact> facts() {
 		Set<Fact> facts = EnumSet.copyOf(this.settled);
-		add(facts, Fact.MERGING,
-				this.openMerges > 0 && (facts.contains(Fact.MERGES_STATE) || !facts.contains(Fact.ADMITTED)));
+		add(facts, Fact.MERGING, this.openMerges > 0 && !facts.contains(Fact.NO_NETWORK)
+				&& (facts.contains(Fact.MERGES_STATE) || !facts.contains(Fact.ADMITTED)));
 		this.sources.forEach((source) -> source.addFactsTo(facts));
 		Set<InetSocketAddress> present = this.table.presentAddresses();
 		for (Observation seen : this.observations.values()) {
@@ -277,6 +283,9 @@ public final class JoinEvidence {
 	/** Returns what a member that has not decided yet is waiting for. */
 	Advice obstacle() {
 		Set<Fact> facts = facts();
+		if (facts.contains(Fact.NO_NETWORK)) {
+			return Advice.NO_NETWORK;
+		}
 		if (facts.contains(Fact.MERGING)) {
 			return new Advice("The cluster's state has arrived, but a delegate has not handled it yet.",
 					"Take a thread dump to see where the delegate is blocked.");

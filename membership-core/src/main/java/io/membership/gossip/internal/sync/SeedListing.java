@@ -27,9 +27,6 @@ import io.membership.internal.spi.SafeText;
  */
 final class SeedListing {
 
-	private static final Advice NO_NETWORK = new Advice("This machine had no network address when the member started.",
-			"Start the application after its host has one, or set membership.advertise-address.");
-
 	private final NodeRuntime runtime;
 
 	private final LocalAddress localAddress;
@@ -55,7 +52,10 @@ final class SeedListing {
 
 	private boolean listsSelf;
 
-	private boolean notFound;
+	/** Whether a current seed is not known to be on loopback. */
+	private boolean needsNetwork;
+
+	private boolean distrustsEmptyAnswer;
 
 	private boolean sourceFailed;
 
@@ -88,11 +88,9 @@ final class SeedListing {
 			.forEach((batch) -> resolve(batch, expired));
 	}
 
-	/**
-	 * Records that a lookup has found nothing, which proves nothing without a network.
-	 */
-	void onNotFound() {
-		this.notFound = true;
+	/** Declares that this source may list nobody only because there is no network. */
+	void distrustEmptyAnswer() {
+		this.distrustsEmptyAnswer = true;
 	}
 
 	/**
@@ -112,7 +110,7 @@ final class SeedListing {
 		CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new)).thenRunAsync(() -> {
 			List<Lookup> all = lookups.stream().map(CompletableFuture::join).toList();
 			List<Lookup> withoutSelf = all.stream().map(this::withoutSelf).toList();
-			this.runtime.execute(() -> onResolved(withoutSelf, !withoutSelf.equals(all), expired));
+			this.runtime.execute(() -> onResolved(all, withoutSelf, expired));
 		}, this.runtime.blockingExecutor());
 	}
 
@@ -123,7 +121,9 @@ final class SeedListing {
 				lookup.error(), lookup.failure());
 	}
 
-	private void onResolved(List<Lookup> lookups, boolean self, Predicate<String> expired) {
+	private void onResolved(List<Lookup> all, List<Lookup> lookups, Predicate<String> expired) {
+		boolean self = !lookups.equals(all);
+		this.needsNetwork |= all.stream().anyMatch((lookup) -> !expired.test(lookup.seed()) && !isOnLoopback(lookup));
 		List<InetSocketAddress> current = new ArrayList<>();
 		for (Lookup lookup : lookups) {
 			if (!expired.test(lookup.seed())) {
@@ -147,9 +147,11 @@ final class SeedListing {
 		else if (lookup.failure() != null || (lookup.error() != null && !this.fresh)) {
 			this.unresolved.add(lookup);
 		}
-		else if (lookup.error() != null) {
-			onNotFound();
-		}
+	}
+
+	private static boolean isOnLoopback(Lookup lookup) {
+		return lookup.error() == null
+				&& lookup.addresses().stream().allMatch((address) -> address.getAddress().isLoopbackAddress());
 	}
 
 	private void onPartEnded() {
@@ -160,7 +162,10 @@ final class SeedListing {
 			skipNamesOfWorkingDomains();
 			return;
 		}
-		if (!this.sourceFailed) {
+		if (this.localAddress.offline() && (this.needsNetwork || (this.distrustsEmptyAnswer && this.seeds.isEmpty()))) {
+			this.evidence.onFailed(Advice.NO_NETWORK, false);
+		}
+		else if (!this.sourceFailed) {
 			recordAnswer();
 		}
 		this.run.finishAddingTargets();
@@ -205,23 +210,15 @@ final class SeedListing {
 	 * a name that does not exist.
 	 */
 	private void recordAnswer() {
-		if (isOnOneMachine()) {
+		if (this.localAddress.bound().getAddress().isLoopbackAddress()) {
 			this.unresolved.removeIf(SeedListing::isInconclusive);
 		}
-		// Such a member cannot ask the seeds on other hosts, so their silence is no
-		// answer.
-		if (hasNoNetwork() && this.others.stream().anyMatch((address) -> !address.getAddress().isLoopbackAddress())) {
-			this.evidence.onFailed(NO_NETWORK, false);
-		}
-		else if (this.unresolved.isEmpty() && this.notFound && hasNoNetwork()) {
-			this.evidence.onFailed(NO_NETWORK, true);
-		}
-		else if (this.unresolved.isEmpty()) {
+		if (this.unresolved.isEmpty()) {
 			this.evidence.onAnswered(this.others, this.listsSelf);
 		}
 		else if (this.fresh) {
-			this.evidence.onFailed(hasNoNetwork() ? NO_NETWORK : explain(this.unresolved.getFirst()), this.listsSelf
-					|| !this.others.isEmpty() || this.unresolved.stream().allMatch(SeedListing::isInconclusive));
+			this.evidence.onFailed(explain(this.unresolved.getFirst()), this.listsSelf || !this.others.isEmpty()
+					|| this.unresolved.stream().allMatch(SeedListing::isInconclusive));
 		}
 	}
 
@@ -230,14 +227,6 @@ final class SeedListing {
 				"The seed " + JoinAddress.describe(lookup.seed()) + " cannot be resolved: "
 						+ SafeText.of(Objects.requireNonNull(lookup.failure()).getMessage()) + ".",
 				"Check the name server, or correct the seed.");
-	}
-
-	private boolean hasNoNetwork() {
-		return this.localAddress.advertised().getAddress().isLoopbackAddress() && !isOnOneMachine();
-	}
-
-	private boolean isOnOneMachine() {
-		return this.localAddress.bound().getAddress().isLoopbackAddress();
 	}
 
 }

@@ -166,6 +166,10 @@ public final class SeedSource {
 		}
 
 		void ask(SeedListing run) {
+			// A seed table can be on this machine, and fails if it is unreachable.
+			if (!(this.provider instanceof AnnouncingSeedProvider)) {
+				run.distrustEmptyAnswer();
+			}
 			if (this.lateSeeds != null) {
 				run.add(randomSubsetOf(this.lateSeeds), this::isExpired);
 			}
@@ -240,10 +244,6 @@ public final class SeedSource {
 			List<String> subset = randomSubsetOf(seeds);
 			for (SeedListing run : runs) {
 				run.add(subset, this::isExpired);
-				// A seed table can be on this machine, and fails if it is unreachable.
-				if (seeds.isEmpty() && !(this.provider instanceof AnnouncingSeedProvider)) {
-					run.onNotFound();
-				}
 				run.finish(error != null && this.lateSeeds == null);
 			}
 		}

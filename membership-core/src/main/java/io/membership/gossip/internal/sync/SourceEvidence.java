@@ -59,12 +59,13 @@ final class SourceEvidence {
 	}
 
 	/**
-	 * Records a failure.
+	 * Records a failure. A missing network remains the cause until an answer shows that
+	 * the seeds do not need one.
 	 * @param inconclusive whether it may only mean that no other member exists yet
 	 */
 	void onFailed(Advice cause, boolean inconclusive) {
 		this.answered = inconclusive;
-		this.failure = cause;
+		this.failure = Advice.NO_NETWORK.equals(this.failure) ? this.failure : cause;
 		this.recoveredAtNanos = this.context.now() + RECOVERY_TIME.toNanos();
 	}
 
@@ -78,7 +79,7 @@ final class SourceEvidence {
 
 	void addFactsTo(Set<Fact> facts) {
 		if (this.failure != null || this.context.now() - this.recoveredAtNanos < 0) {
-			facts.add(Fact.SOURCE_FAILED);
+			facts.add(Advice.NO_NETWORK.equals(this.failure) ? Fact.NO_NETWORK : Fact.SOURCE_FAILED);
 		}
 		if (this.answered) {
 			facts.add(Fact.SOURCE_ANSWERED);

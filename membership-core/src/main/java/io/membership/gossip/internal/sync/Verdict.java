@@ -28,7 +28,10 @@ enum Verdict {
 	NOT_MERGED(ArrivalState.FAILED),
 
 	/** No source of seeds has answered. */
-	NO_SEEDS(ArrivalState.FAILED);
+	NO_SEEDS(ArrivalState.FAILED),
+
+	/** The cluster may be on other hosts, which cannot reach this member. */
+	NO_NETWORK(ArrivalState.FAILED);
 
 	/** How far the search has come. */
 	enum Phase {
@@ -93,7 +96,10 @@ enum Verdict {
 		SOURCE_FAILED,
 
 		/** A source of seeds has answered. */
-		SOURCE_ANSWERED
+		SOURCE_ANSWERED,
+
+		/** This member has started offline, but a seed or a peer needs the network. */
+		NO_NETWORK
 
 	}
 
@@ -122,6 +128,9 @@ enum Verdict {
 		}
 		if (facts.contains(Fact.OWN_APPLICATION_REFUSES)) {
 			return REFUSED;
+		}
+		if (facts.contains(Fact.NO_NETWORK)) {
+			return timeout ? NO_NETWORK : SEARCHING;
 		}
 		if (facts.contains(Fact.MEMBER_WITHOUT_STATE)) {
 			return NO_STATE;

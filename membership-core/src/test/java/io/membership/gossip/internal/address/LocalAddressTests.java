@@ -79,6 +79,19 @@ class LocalAddressTests {
 		assertThat(new AddressPicker(network.route("172.17.0.2", "172.17.0.1")).hasNetwork(wildcard, seeds)).isTrue();
 	}
 
+	@Test
+	void onlyAMemberThatMustAdvertiseLoopbackIsOffline() throws UnknownHostException {
+		NetworkConfig defaults = DefaultNetworkConfig.defaults();
+		MemberlistConfig config = MemberlistConfig.lan("a")
+			.withEncryption((encryption) -> encryption.withRequired(false));
+		assertThat(LocalAddress.choose(config, new InetSocketAddress("0.0.0.0", 7946), new FakeNetwork(), List::of)
+			.offline()).isTrue();
+		assertThat(LocalAddress.choose(config, new InetSocketAddress("127.0.0.1", 7946), new FakeNetwork(), List::of)
+			.offline()).isFalse();
+		assertThat(choose(defaults, "0.0.0.0").offline()).isFalse();
+		assertThat(choose(defaults.withAdvertiseAddress(ip("127.0.0.1")), "0.0.0.0").offline()).isFalse();
+	}
+
 	private static InetAddress chooseWithLateAddress(Duration grace, String... seeds) throws UnknownHostException {
 		FakeNetwork network = new FakeNetwork().link("eth0", 2, "10.20.30.1");
 		network.failingLookups = 3;

@@ -45,7 +45,7 @@ class RefusalTests {
 
 	private static final UnaryOperator<MemberlistConfig> PLAIN = UnaryOperator.identity();
 
-	private static final String SERF_AGENT_ACTION = " If it is a Serf agent, which cannot have a cluster name, stop all members and remove membership.cluster-name.";
+	private static final String SERF_AGENT_HINT = " It may also be a Serf agent, which cannot have a cluster name.";
 
 	private final SimulatedCluster cluster = Memberlists.cluster(9, Memberlists::quiet);
 
@@ -70,11 +70,11 @@ class RefusalTests {
 						"membership.encryption.keys"),
 				arguments(label("red"), label("blue"),
 						"10.0.0.2 belongs to a cluster of another name. Compare membership.cluster-name of both members."
-								+ SERF_AGENT_ACTION,
+								+ SERF_AGENT_HINT,
 						"membership.cluster-name"),
 				arguments(label("red"), PLAIN,
 						"10.0.0.2 belongs to a cluster of another name. Compare membership.cluster-name of both members."
-								+ SERF_AGENT_ACTION,
+								+ SERF_AGENT_HINT,
 						"membership.cluster-name"));
 	}
 
@@ -100,11 +100,20 @@ class RefusalTests {
 	}
 
 	@Test
-	void onlyAMemberWithAClusterNameIsAdvisedToRemoveItForASerfAgent() {
+	void onlyAMemberWithAClusterNameSuspectsASerfAgent() {
 		IOException failure = new EOFException();
 		MemberlistConfig unnamed = MemberlistConfig.lan("a");
-		assertThat(RefusalAdvice.of(failure, "agent", unnamed.withLabel("red"))).asString().endsWith(SERF_AGENT_ACTION);
-		assertThat(RefusalAdvice.of(failure, "agent", unnamed)).asString().doesNotContain(SERF_AGENT_ACTION);
+		assertThat(RefusalAdvice.of(failure, "agent", unnamed.withLabel("red"))).asString().endsWith(SERF_AGENT_HINT);
+		assertThat(RefusalAdvice.of(failure, "agent", unnamed)).asString().doesNotContain(SERF_AGENT_HINT);
+	}
+
+	@Test
+	void aPeerThatNamesItsApplicationIsNotTakenForASerfAgent() {
+		assertThat(RefusalAdvice.of(new FrameRefusedException(WireDrop.DECRYPTION_FAILED, "no key fits", 42), "peer",
+				MemberlistConfig.lan("a").withLabel("red")))
+			.asString()
+			.contains("membership.encryption.keys")
+			.doesNotContain("Serf");
 	}
 
 	@Test

@@ -27,7 +27,7 @@ class JoinEvidenceTests {
 	private final GossipParts parts = ((DefaultMemberlist) SimulatedCluster.of(1).start().member(1).memberlist()).core()
 		.parts();
 
-	private final JoinEvidence evidence = new JoinEvidence(this.parts.context, this.parts.table, true);
+	private final JoinEvidence evidence = new JoinEvidence(this.parts.context, this.parts.table, true, false);
 
 	@Test
 	void steadyJoinsOfOtherMembersDoNotProlongTheStart() {
