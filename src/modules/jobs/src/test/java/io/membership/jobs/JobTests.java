@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 
 import ch.qos.logback.classic.Level;
 import io.membership.ClusterMember;
+import io.membership.MemberStatus;
 import io.membership.channel.Channels;
 import io.membership.channel.StateChannelConfig;
 import io.membership.simulation.LinkConditions;
@@ -179,6 +180,40 @@ class JobTests {
 		start(2, 1);
 		loseHost(this.cluster.member(lost));
 		awaitOwners(this.cluster.running(), 20);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "-3600, 0", "3600, 0", "3600, 3", "-5, 3", "-3600, 12" })
+	void settingTheClockDoesNotChangeTheGracePeriodOfAFailure(int stepSeconds, int afterSeconds) {
+		start(2, 1);
+		SimulatedMember survivor = this.cluster.member(1);
+		loseHost(this.cluster.member(2));
+		awaitFailure(survivor, this.cluster.member(2));
+		for (int second = 0; second < 40; second++) {
+			if (second == afterSeconds) {
+				survivor.faults().stepWallClock(Duration.ofSeconds(stepSeconds));
+			}
+			// The grace period of ten seconds begins at the next poll.
+			if (second != 10) {
+				assertThat(allRunOnce(List.of(survivor))).as("after %d s", second).isEqualTo(second > 10);
+			}
+			this.cluster.advance(Duration.ofSeconds(1));
+		}
+	}
+
+	@Test
+	void eachFailureOfAMemberHasAGracePeriodEvenBeforeAPollHasSeenIt() {
+		start(2, 1);
+		SimulatedMember survivor = this.cluster.member(1);
+		for (int failure = 0; failure < 2; failure++) {
+			this.cluster.member(2).pause(Duration.ofSeconds(30));
+			awaitFailure(survivor, this.cluster.member(2));
+			survivor.faults().stepWallClock(Duration.ofHours(1));
+			assertThat(allRunOnce(List.of(survivor))).isFalse();
+			this.cluster.advance(Duration.ofSeconds(11));
+			assertThat(allRunOnce(List.of(survivor))).isTrue();
+			this.cluster.advance(MINUTE);
+		}
 	}
 
 	@ParameterizedTest
@@ -561,6 +596,14 @@ class JobTests {
 	private void loseHost(SimulatedMember member) {
 		this.cluster.simulation().network().silent(member.address(), true);
 		member.crash();
+	}
+
+	/** Returns within a millisecond of the failure, and so before the next poll. */
+	private void awaitFailure(SimulatedMember observer, SimulatedMember lost) {
+		for (int step = 0; step < 30_000 && observer.statusOf(lost.name()) != MemberStatus.FAILED; step++) {
+			this.cluster.advance(Duration.ofMillis(1));
+		}
+		assertThat(observer.statusOf(lost.name())).isEqualTo(MemberStatus.FAILED);
 	}
 
 	/** Fails if two members can start the same job in the meantime. */
