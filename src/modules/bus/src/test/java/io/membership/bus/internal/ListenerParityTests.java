@@ -109,7 +109,7 @@ class ListenerParityTests {
 		};
 		manager.setTransactionExecutionListeners(List.of(listener));
 		new TransactionManagerPostProcessor(new CacheClock()).postProcessBeforeInitialization(manager, "manager");
-		assertThat(manager.getTransactionExecutionListeners()).hasSize(2).contains(listener);
+		assertThat(manager.getTransactionExecutionListeners()).hasSize(3).contains(listener);
 	}
 
 	private static List<String> messages(String packages, Level level) {

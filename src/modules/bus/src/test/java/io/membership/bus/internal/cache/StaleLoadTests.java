@@ -1,6 +1,6 @@
 package io.membership.bus.internal.cache;
 
-import java.util.ArrayList;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,16 +19,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.TransactionSystemException;
+import org.springframework.transaction.TransactionTimedOutException;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Loads whose data is older than their miss, in {@code REPEATABLE READ} transactions. */
 class StaleLoadTests {
@@ -179,23 +182,51 @@ class StaleLoadTests {
 	}
 
 	@Test
-	void aTransactionWhoseEndIsNotReportedEndsWithItsRequest() {
-		List<TransactionExecutionListener> failing = new ArrayList<>();
-		failing.add(new TransactionExecutionListener() {
-
-			@Override
-			public void afterCommit(TransactionExecution transaction, Throwable failure) {
-				throw new IllegalStateException("Expected by the test");
-			}
-
-		});
-		this.transactions.setTransactionExecutionListeners(failing);
+	void aTransactionThatTimesOutBeforeItsCommitLeavesTheClock() {
 		start(false);
-		inRequest(false, () -> assertThatIllegalStateException().isThrownBy(() -> withSnapshot(() -> {
+		assertThatExceptionOfType(TransactionTimedOutException.class).isThrownBy(() -> withSnapshot(
+				() -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+					@Override
+					public void beforeCommit(boolean readOnly) {
+						throw new TransactionTimedOutException("Expected by the test");
+					}
+
+				})));
+		assertThatTheClockHasNoUnit();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "beforeBegin", "beforeCommit", "afterCommit", "beforeRollback", "afterRollback" })
+	void aTransactionLeavesTheClockIfAListenerFails(String method) {
+		this.transactions.addListener((TransactionExecutionListener) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { TransactionExecutionListener.class }, (proxy, called, arguments) -> {
+					if (called.getName().equals(method)) {
+						throw new TransactionSystemException("Expected by the test");
+					}
+					return null;
+				}));
+		start(false);
+		assertThatExceptionOfType(TransactionSystemException.class).isThrownBy(() -> withSnapshot(() -> {
 			raiseElsewhere();
 			this.shop.price(0);
-		})));
-		assertThat(this.shop.price(0)).isOne();
+			Assert.state(!method.endsWith("Rollback"), "Rolls back");
+		}));
+		assertThat(this.shop.has(0)).isFalse();
+		assertThatTheClockHasNoUnit();
+	}
+
+	@Test
+	void aTransactionWhoseEndIsNotReportedEndsWithItsRequest() {
+		start(false);
+		inRequest(false, () -> {
+			this.shop.caches().clock().beginTransaction("transaction");
+			raiseElsewhere();
+			this.shop.price(0);
+			assertThat(this.shop.has(0)).isTrue();
+		});
+		assertThat(this.shop.has(0)).isFalse();
+		assertThatTheClockHasNoUnit();
 	}
 
 	private void start(boolean transactionAware) {
@@ -208,6 +239,12 @@ class StaleLoadTests {
 		this.shops.settle();
 		// Lets the member decode keys of this type.
 		this.shop.has(0);
+	}
+
+	private void assertThatTheClockHasNoUnit() {
+		ThreadLocal<?> innermost = (ThreadLocal<?>) ReflectionTestUtils.getField(this.shop.caches().clock(),
+				"innermost");
+		assertThat(innermost.get()).isNull();
 	}
 
 	private void inRequest(boolean openInView, Runnable work) {
