@@ -41,6 +41,8 @@ final class CacheHandle implements Cache {
 	/** Keeps the KnownManager from being cleared. */
 	private final CacheManager manager;
 
+	private final KnownManager known;
+
 	private final ListedCache listedCache;
 
 	private final DefaultClusterCaches caches;
@@ -56,19 +58,28 @@ final class CacheHandle implements Cache {
 	/** The times of the misses, oldest first. Guarded by itself. */
 	private final SequencedMap<Miss, Long> missTimes = new LinkedHashMap<>();
 
-	CacheHandle(Cache target, CacheManager manager, ListedCache listedCache, DefaultClusterCaches caches) {
+	CacheHandle(Cache target, CacheManager manager, KnownManager known, ListedCache listedCache,
+			DefaultClusterCaches caches) {
 		this.target = target;
 		this.manager = manager;
+		this.known = known;
 		this.listedCache = listedCache;
 		this.caches = caches;
 		this.createdAtLogicalTime = listedCache.logicalTime();
 	}
 
-	CacheManager manager() {
-		return this.manager;
+	/** Returns a new handle, for a manager that delegates to this cache's manager. */
+	CacheHandle copy(ListedCache listedCache, DefaultClusterCaches caches) {
+		return new CacheHandle(this.target, this.manager, this.known, listedCache, caches);
 	}
 
 	Cache target() {
+		return this.target;
+	}
+
+	/** Returns the cache, after clearing it if it may have missed an eviction. */
+	private Cache currentTarget() {
+		this.known.markUsed(this.listedCache, this.target);
 		return this.target;
 	}
 
@@ -79,13 +90,13 @@ final class CacheHandle implements Cache {
 
 	@Override
 	public Object getNativeCache() {
-		return this.target.getNativeCache();
+		return currentTarget().getNativeCache();
 	}
 
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
 		long time = recordUseAndGetLogicalTime(key);
-		ValueWrapper found = this.target.get(key);
+		ValueWrapper found = currentTarget().get(key);
 		revalidateHitOrRecordMiss(key, time, found != null);
 		return found;
 	}
@@ -93,7 +104,7 @@ final class CacheHandle implements Cache {
 	@Override
 	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
 		long time = recordUseAndGetLogicalTime(key);
-		T found = this.target.get(key, type);
+		T found = currentTarget().get(key, type);
 		revalidateHitOrRecordMiss(key, time, found != null);
 		return found;
 	}
@@ -101,7 +112,7 @@ final class CacheHandle implements Cache {
 	@Override
 	public <T> @Nullable T get(Object key, Callable<T> loader) {
 		long time = recordUseAndGetLogicalTime(key);
-		T value = this.target.get(key, () -> {
+		T value = currentTarget().get(key, () -> {
 			revalidateAfterTransaction(key, time);
 			return loader.call();
 		});
@@ -112,7 +123,7 @@ final class CacheHandle implements Cache {
 	@Override
 	public @Nullable CompletableFuture<?> retrieve(Object key) {
 		long time = recordUseAndGetLogicalTime(key);
-		CompletableFuture<?> found = this.target.retrieve(key);
+		CompletableFuture<?> found = currentTarget().retrieve(key);
 		if (found == null || !found.isDone() || found.isCompletedExceptionally() || found.join() == null) {
 			recordMiss(new Miss(key, ANY_THREAD), time);
 		}
@@ -122,7 +133,7 @@ final class CacheHandle implements Cache {
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
 		long time = recordUseAndGetLogicalTime(key);
-		return this.target.retrieve(key, () -> {
+		return currentTarget().retrieve(key, () -> {
 			revalidateAfterTransaction(key, time);
 			return loader.get();
 		}).whenComplete((value, failure) -> discardIfChanged(key, time));
@@ -168,7 +179,7 @@ final class CacheHandle implements Cache {
 		long now = recordUseAndGetLogicalTime(key);
 		Long missed = takeMissTime(key);
 		if (this.listedCache.isPropagationSuppressed()) {
-			this.target.put(key, value);
+			currentTarget().put(key, value);
 		}
 		else if (missed == null || !this.forAnnotation || this.uses.get() > 2) {
 			// This is an update, because a @Cacheable load uses its handle for only one
@@ -216,14 +227,14 @@ final class CacheHandle implements Cache {
 	}
 
 	private void putLocally(Object key, @Nullable Object value) {
-		this.listedCache.runWithoutPropagation(() -> this.target.put(key, value));
+		this.listedCache.runWithoutPropagation(() -> currentTarget().put(key, value));
 	}
 
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
 		long now = recordUseAndGetLogicalTime(key);
 		long since = Objects.requireNonNullElse(takeMissTime(key), now);
-		ValueWrapper existing = this.target.putIfAbsent(key, value);
+		ValueWrapper existing = currentTarget().putIfAbsent(key, value);
 		if (existing == null) {
 			discardIfChanged(key, since);
 			revalidateAfterTransaction(key, since);

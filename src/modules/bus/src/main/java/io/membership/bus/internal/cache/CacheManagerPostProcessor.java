@@ -71,7 +71,6 @@ public final class CacheManagerPostProcessor
 		return bean instanceof CacheManager;
 	}
 
-	/** The application may still use a cache that it has kept, so evictions continue. */
 	@Override
 	public void postProcessBeforeDestruction(Object bean, String beanName) {
 		if (bean instanceof CacheManager manager) {
@@ -85,8 +84,8 @@ public final class CacheManagerPostProcessor
 			return cache;
 		}
 		known.markUsed(listed, cache);
-		return (cache instanceof CacheHandle inner) ? new CacheHandle(inner.target(), inner.manager(), listed, all)
-				: new CacheHandle(cache, manager, listed, all);
+		return (cache instanceof CacheHandle inner) ? inner.copy(listed, all)
+				: new CacheHandle(cache, manager, known, listed, all);
 	}
 
 }

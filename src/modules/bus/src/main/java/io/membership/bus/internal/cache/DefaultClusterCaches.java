@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -51,6 +51,12 @@ public final class DefaultClusterCaches implements ApplicationListener<Applicati
 
 	private static final int MAX_WARNINGS = 100;
 
+	/**
+	 * Bounds the cost of an eviction. Weak references alone do not, because each eviction
+	 * reads them, which keeps their managers alive during concurrent marking.
+	 */
+	private static final int MAX_SCOPED_MANAGERS = 1000;
+
 	private final String scope;
 
 	private final Consumer<Object> eventSender;
@@ -59,7 +65,8 @@ public final class DefaultClusterCaches implements ApplicationListener<Applicati
 
 	private final CacheClock clock;
 
-	private final List<KnownManager> managers = new CopyOnWriteArrayList<>();
+	/** The tracked managers, oldest first. */
+	private final Set<KnownManager> managers = new CopyOnWriteArraySet<>();
 
 	private final Map<String, ListedCache> listedCaches;
 
@@ -280,13 +287,17 @@ public final class DefaultClusterCaches implements ApplicationListener<Applicati
 
 	KnownManager addCacheManager(CacheManager manager, boolean scoped) {
 		this.managers.removeIf((each) -> each.refersTo(null));
-		KnownManager known = new KnownManager(manager, scoped);
-		this.managers.add(known);
+		int excess = Math.max(0, this.managers.size() + 1 - MAX_SCOPED_MANAGERS);
+		this.managers.stream().limit(excess).forEach(KnownManager::tryForget);
+		KnownManager known = new KnownManager(manager, scoped, this.managers);
+		if (!scoped) {
+			known.track();
+		}
 		return known;
 	}
 
 	void onDestroyed(CacheManager manager) {
-		this.managers.stream().filter((each) -> each.refersTo(manager)).forEach(KnownManager::markDestroyed);
+		this.managers.forEach((each) -> each.onDestroyed(manager));
 	}
 
 	String scope() {
