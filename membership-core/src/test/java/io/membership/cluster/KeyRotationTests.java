@@ -177,7 +177,7 @@ class KeyRotationTests {
 		this.world.awaitAsserted(() -> assertThat(four.get(0).alive()).hasSize(2), Duration.ofSeconds(60));
 		KeyRotation stopped = this.world.await(four.get(0).cluster().keys().rotate(NEW));
 		assertThat(stopped.complete()).isFalse();
-		assertThat(stopped.problem()).contains("name them as gone");
+		assertThat(stopped.problem()).startsWith("2 members have failed").contains("name them as gone");
 		assertThat(stopped.notAnswered()).containsExactly("n2", "n3");
 		this.world.simulation().network().heal();
 		this.world.awaitAsserted(() -> four.forEach((one) -> assertThat(one.alive()).hasSize(4)),
@@ -190,7 +190,9 @@ class KeyRotationTests {
 		List<SimulatedMember> three = form(3);
 		three.get(2).crash();
 		this.world.awaitAsserted(() -> assertThat(three.get(0).alive()).hasSize(2), Duration.ofSeconds(60));
-		assertThat(this.world.await(three.get(0).cluster().keys().rotate(NEW)).complete()).isFalse();
+		KeyRotation stopped = this.world.await(three.get(0).cluster().keys().rotate(NEW));
+		assertThat(stopped.complete()).isFalse();
+		assertThat(stopped.problem()).startsWith("1 member has failed");
 		assertThat(this.world.await(three.get(0).cluster().keys().rotate(NEW, List.of("n2"))).complete()).isTrue();
 	}
 

@@ -91,9 +91,8 @@ final class KeyRotator {
 		logger.info("Key rotation to {} begins", Keyring.fingerprint(this.newKey));
 		List<String> lost = List.copyOf(this.failedMembers.get());
 		if (!lost.isEmpty()) {
-			stopRotation(lost.size()
-					+ " nodes have failed and would return with the old keys only; repeat the rotation when "
-					+ "they are back, or name them as gone", lost);
+			stopRotation(membersHave(lost) + " failed and would return with the old keys only; wait for failed members "
+					+ "to return or name them as gone, and repeat the rotation", lost);
 			return CompletableFuture.completedFuture(finishRotation());
 		}
 		return runStep(Phase.INSTALL, KeyOperation.LIST, KeyRequests.REQUIRE_KEYRING_FILE)
@@ -104,12 +103,12 @@ final class KeyRotator {
 			// Check again, for members that have joined in between.
 			.thenCompose((done) -> continueUnlessStopped(done,
 					() -> runStep(Phase.VERIFY_INSTALLED, KeyOperation.LIST, KeyRequests.REQUIRE_KEYRING_FILE)))
-			.thenApply((listed) -> stopUnlessAllMatch(listed, this::mayHaveNewKey, "does not list the new key"))
+			.thenApply((listed) -> stopUnlessAllMatch(listed, this::mayHaveNewKey, "did not list the new key"))
 			.thenApply(this::stopIfMembersJoined)
 			.thenCompose((done) -> continueUnlessStopped(done, () -> runStep(Phase.USE, KeyOperation.USE, this.newKey)))
 			.thenCompose(
 					(done) -> continueUnlessStopped(done, () -> runStep(Phase.VERIFY_USED, KeyOperation.LIST, NO_KEY)))
-			.thenApply((listed) -> stopUnlessAllMatch(listed, this::usesNewKey, "does not use the new key"))
+			.thenApply((listed) -> stopUnlessAllMatch(listed, this::usesNewKey, "did not switch to the new key"))
 			.thenApply(this::stopIfMembersJoined)
 			.thenCompose((listed) -> continueUnlessStopped(listed, () -> removeOldKeys(listed, MAX_REMOVAL_ROUNDS)))
 			.thenApply((done) -> finishRotation());
@@ -181,7 +180,7 @@ final class KeyRotator {
 		}
 		List<String> bad = listed.membersFailing(good);
 		return bad.isEmpty() ? listed
-				: stopRotation(bad.size() + "/" + listed.responses().size() + " nodes: " + what, bad);
+				: stopRotation(bad.size() + " of " + listed.responses().size() + " members " + what, bad);
 	}
 
 	/**
@@ -197,7 +196,11 @@ final class KeyRotator {
 			.filter((name) -> !checked.responses().containsKey(name) && !this.hasLeftOrIsUnknown.test(name))
 			.toList();
 		return joined.isEmpty() ? checked : stopRotation(
-				joined.size() + " nodes joined meanwhile and may lack the new key; repeat the rotation", joined);
+				membersHave(joined) + " joined meanwhile and may lack the new key; repeat the rotation", joined);
+	}
+
+	private static String membersHave(List<String> names) {
+		return (names.size() == 1) ? "1 member has" : names.size() + " members have";
 	}
 
 	private @Nullable KeyAnswers stopRotation(String why, List<String> names) {
