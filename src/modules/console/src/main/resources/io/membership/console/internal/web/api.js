@@ -23,8 +23,10 @@ export class Refused extends Error {
 
 /** An operation may or may not have reached its member. */
 export class Unanswered extends Error {
-  constructor(reason) {
-    super(`${reason} The operation may have been carried out, or may still be. Check before you repeat it.`);
+  /** Pass the member if it did not respond. The page cannot rule out a balancer, because a frozen member never identifies itself. */
+  constructor(reason, member) {
+    const advice = member ? ` If this address is a load balancer, open the console at ${member.name}'s own address.` : '';
+    super(`${reason} The operation may have been carried out, or may still be. Check before you repeat it.${advice}`);
   }
 }
 
@@ -121,7 +123,7 @@ async function change(endpoint, url, options, limit) {
     return read(response);
   }
   if (senderOf(response)?.name !== member.name) {
-    throw new Unanswered(`The response, with status ${response.status}, did not come from ${member.name}.`);
+    throw new Unanswered(`The response, with status ${response.status}, did not come from ${member.name}.`, member);
   }
   return read(response).catch((error) => {
     throw new Unanswered(response.ok ? 'The response was incomplete.' : error.message);
@@ -142,7 +144,7 @@ async function deliver(member, url, options) {
       tokens = await csrfTokens(member);
       await skipTurns(round % 2 === 0 ? answering() - 1 : randomBelow(answering()));
     }
-    const result = await write(url, options, tokens, inSession && several);
+    const result = await write(member, url, options, tokens, inSession && several);
     if (tokens.length > 0 && isRejected(result)) {
       // Another member may have rejected or replaced the token, even one that the page has not met yet.
       await skipTurns(several ? 0 : 2);
@@ -154,7 +156,7 @@ async function deliver(member, url, options) {
   }, LIMIT_MILLIS) ?? rejection;
   if (!response) {
     // The member may have died after it got the request, which the browser then resent to another.
-    throw new Unanswered(`${member.name} has not answered, and other members have done nothing.`);
+    throw new Unanswered(`${member.name} has not answered, and other members have done nothing.`, member);
   }
   return response;
 }
@@ -163,9 +165,9 @@ async function deliver(member, url, options) {
  * Sends a request with each form of the CSRF token until one is accepted. A rejected request never reaches the endpoint. With HTTP
  * Basic, it can end in a 401, which makes the browser forget the password, so the accepted form is tried first from then on.
  */
-async function write(url, options, [first, second], expectRejection) {
+async function write(member, url, options, [first, second], expectRejection) {
   const attempt = (headers) => send(url, {...options, headers: {...options.headers, ...headers}}).catch((error) => {
-    throw new Unanswered(error.message);
+    throw new Unanswered(error.message, member);
   });
   // X-Requested-With suppresses the login dialog, because no password helps with the wrong token.
   let response = await attempt({...first?.header, ...((second || expectRejection) && {'X-Requested-With': 'XMLHttpRequest'})});

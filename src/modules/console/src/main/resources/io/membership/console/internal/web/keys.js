@@ -18,6 +18,9 @@ const NO_KEY = 'encryption not enabled';
 
 let parts = null;
 
+/** The form outlives the view, because a rotation that has stopped is repeated with the same key. */
+const form = rotation();
+
 /** Listing the keys queries the whole cluster, so it runs only while this view is open. */
 const keysFeed = survey('clusterkeys', {wanted: () => parts?.keys.isConnected, hurried: () => isSending('rotation')});
 export const feeds = [keysFeed];
@@ -29,7 +32,7 @@ export function show(root) {
     steps: el('ol', {class: 'steps'}), events: el('ol', {class: 'events'}), pages: pager()};
   parts.table = el('table', {hidden: true}, el('caption', {class: 'hidden'}, 'Encryption keys'),
     el('thead', {}, el('tr', {}, ['Fingerprint', 'Members that have it', 'Members that encrypt with it'].map((label) => el('th', {scope: 'col'}, label)))), parts.keys);
-  parts.rotation = el('section', {class: 'card form', hidden: true}, el('h3', {}, 'Rotate the key'), rotation(), parts.steps);
+  parts.rotation = el('section', {class: 'card form', hidden: true}, el('h3', {}, 'Rotate the key'), form, parts.steps);
   root.append(el('div', {class: 'stack'},
     el('section', {class: 'card table', 'aria-label': 'Keys'}, el('header', {class: 'head'}, parts.summary, parts.asOf,
       button('Ask again', () => keysFeed.refresh())), parts.table, parts.pages.node, parts.problems),
@@ -88,7 +91,10 @@ function rotation() {
     event.preventDefault();
     const text = 'All members will install this key, encrypt with it, and remove the old ones. A member that starts with an old key is then locked out. Have you saved the new key?';
     operate({id: 'rotation', activity: 'Rotating the key', question: {title: 'Rotate the key of the whole cluster?', text, action: 'Rotate', danger: true},
-      send: () => rotate({key: key.value, ...(gone.value.trim() && {gone: gone.value.trim()})}).finally(() => key.value = '')});
+      send: () => rotate({key: key.value, ...(gone.value.trim() && {gone: gone.value.trim()})}).then(() => {
+        key.value = gone.value = '';
+        return 'The key was rotated.';
+      })});
   }}, el('label', {}, 'New key, in Base64', key), el('label', {}, 'Failed members that are gone for good (optional)', gone),
   el('div', {class: 'buttons'}, generate, show, start),
   el('p', {class: 'quiet', id: 'key-help'}, 'Save the key first. After the rotation, it must replace the old key in membership.encryption.keys before any member starts.'));
@@ -106,7 +112,6 @@ async function rotate(request) {
   if (!result.complete) {
     throw new Error(`The rotation stopped: ${result.problem}`);
   }
-  return 'The key was rotated.';
 }
 
 function steps(done, current, problem, because = []) {

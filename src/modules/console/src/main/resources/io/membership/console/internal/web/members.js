@@ -81,28 +81,38 @@ function isField(name) {
 
 /** A member may also have a tag with the name of a field. */
 function matches(member, [name, value]) {
-  return hasTags(member, [[name, value]]) || (isField(name) && member[name.toLowerCase()] === value);
+  const field = name.toLowerCase();
+  return hasTags(member, [[name, value]]) || (isField(name) && member[field] === (field === 'status' ? value.toLowerCase() : value));
+}
+
+function contains(member, word) {
+  const part = readable(word).toLowerCase();
+  return member.status === part || [member.name, member.address, ...tagsOf(member).flat()].some((it) => readable(it).toLowerCase().includes(part));
 }
 
 /** Tags and fields must match exactly, and each other word must be the status or occur in the name, the address or a tag. A name may itself look like a tag. */
 function search(text) {
   const {tags, words} = parseTags(text, store.members);
-  const contains = (member, word) => member.status === word
-    || [member.name, member.address, ...tagsOf(member).flat()].some((it) => readable(it).toLowerCase().includes(word));
   return store.members.filter((member) => member.name === text.trim()
-    || (tags.every((tag) => matches(member, tag)) && words.every((word) => contains(member, readable(word).toLowerCase()))));
+    || (tags.every((tag) => matches(member, tag)) && words.every((word) => contains(member, word))));
 }
 
 function explainNoMatch(text, found) {
   if (found.length > 0) {
     return `The filter hides ${count(found.length, 'member')} with another status.`;
   }
-  const unknown = parseTags(text, store.members).tags.find((tag) => !store.members.some((member) => matches(member, tag)));
+  const {tags, words} = parseTags(text, store.members);
+  const unknown = tags.find((tag) => !store.members.some((member) => matches(member, tag)));
+  const unknownWord = words.find((word) => !store.members.some((member) => contains(member, word)));
+  const status = (unknown?.[0].toLowerCase() === 'status' ? unknown[1] : unknownWord)?.toLowerCase();
+  if (STATES.includes(status)) {
+    return `No member has the status ${status}.`;
+  }
   if (unknown && isField(unknown[0])) {
     return `No member has the ${unknown[0].toLowerCase()} ${unknown[1]}. It must match exactly; leave out ${unknown[0]}= to search for part of a name or an address.`;
   }
   return unknown ? `No member has the tag ${formatTag(unknown)}. A tag must match exactly; leave out its name to search for part of a value.`
-    : 'Each word must be a status, or part of a name, an address or a tag.';
+    : unknownWord ? 'Each word must be a status, or part of a name, an address or a tag.' : 'The terms match different members.';
 }
 
 function sorted(members, {column, up}) {

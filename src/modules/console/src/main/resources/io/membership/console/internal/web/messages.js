@@ -11,6 +11,9 @@ export const title = 'Queries';
 export const needs = ['cluster'];
 export const serf = true;
 
+/** A query sends nothing until it ends, and common reverse proxies, such as nginx, give up after a minute. */
+const MAX_QUERY_SECONDS = 50;
+
 /** Longer than the longest query. */
 const QUERY_MILLIS = 70000;
 const SHOWN = 30;
@@ -57,7 +60,7 @@ function queryForm() {
       send: () => ask({name, payload, timeout: `${Number(timeout)}s`, ack: true, ...(tags.length > 0 && {tags: requestTags(tags)})}, tags)});
   }}, field('query', 'name', 'Name', {...NAME, placeholder: 'load'}), field('query', 'payload', 'Payload'),
   field('query', 'tags', 'Only members with', {placeholder: 'zone=eu-1'}, (text) => queryTagsProblem(text, store.members)),
-  field('query', 'timeout', 'Seconds to wait', {type: 'number', min: '1', max: '60', required: true}),
+  field('query', 'timeout', 'Seconds to wait', {type: 'number', min: '1', max: MAX_QUERY_SECONDS, required: true}),
   el('div', {class: 'buttons'}, el('button', {class: 'primary', 'data-operation': 'query'}, 'Ask\u2026')));
 }
 

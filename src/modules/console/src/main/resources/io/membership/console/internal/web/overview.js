@@ -150,7 +150,7 @@ function recent() {
   const seen = new Set();
   return eventHistory.events.filter((event) => !isMessage(event) && event.kind !== 'discovered').reverse()
     .filter(({kind}) => !REPETITIVE.includes(kind) || (!seen.has(kind) && seen.add(kind))).slice(0, CHANGES)
-    .map((event) => event.member ? {...event, text: null} : event);
+    .map((event) => event.member && event.kind !== 'stalled' ? {...event, text: null} : event);
 }
 
 function changes(events, problem) {

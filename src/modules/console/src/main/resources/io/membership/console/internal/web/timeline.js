@@ -1,4 +1,4 @@
-import {address, clock, el, list, memberLink, readable, searchField, setText, today} from './dom.js';
+import {address, clock, duration, el, list, memberLink, readable, searchField, setText, today} from './dom.js';
 import {watchingSince} from './health.js';
 import {eventHistory, historyProblem} from './history.js';
 import {choice, parameter, setParameter} from './route.js';
@@ -40,6 +40,10 @@ function group(event) {
 }
 
 function describe(event, named = true) {
+  const millis = event.kind === 'stalled' && event.text?.match(/(\d+) ms$/)?.[1];
+  if (millis) {
+    return `was stalled for ${millis < 1000 ? `${millis} ms` : duration(millis)}`;
+  }
   return event.kind === 'query' && event.member && named ? `was asked by ${event.member}` : KINDS[event.kind]?.[2] ?? event.kind;
 }
 

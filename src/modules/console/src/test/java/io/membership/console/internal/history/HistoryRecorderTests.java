@@ -1,6 +1,7 @@
 package io.membership.console.internal.history;
 
 import java.time.Duration;
+import java.util.List;
 
 import io.membership.jobs.QuorumState;
 import io.membership.jobs.QuorumStatus;
@@ -85,6 +86,26 @@ class HistoryRecorderTests {
 		recorder.close();
 		assertThat(history.entriesAfter(0)).map((entry) -> entry.member() + " " + entry.kind())
 			.containsExactly("later joined");
+	}
+
+	@Test
+	void aBriefPauseDoesNotHideTheFreezeBeforeIt() {
+		SimulatedCluster world = SimulatedCluster.of(1).start();
+		SimulatedMember member = world.members().get(0);
+		ClusterHistory history = new ClusterHistory();
+		HistoryRecorder recorder = new HistoryRecorder(history, new LocalNode(member.cluster()), member.cluster());
+		for (int poll = 0; poll < 2; poll++) {
+			for (Duration pause : List.of(Duration.ofSeconds(52), Duration.ofMillis(800))) {
+				member.pause(pause);
+				world.advance(pause.plusMillis(100));
+			}
+			recorder.recordStallsAndKeyChanges();
+		}
+		recorder.recordStallsAndKeyChanges();
+		recorder.close();
+		assertThat(history.entriesAfter(0)).map(HistoryEntry::text)
+			.hasSize(2)
+			.allSatisfy((text) -> assertThat(text).matches("This member was stalled for 5[12]\\d{3} ms"));
 	}
 
 	@Test

@@ -42,6 +42,7 @@ import io.membership.spring.internal.actuate.ClusterEndpointWebExtension.Answer;
 import io.membership.spring.internal.actuate.ClusterEndpointWebExtension.QueryResultDescriptor;
 import io.membership.spring.internal.actuate.ClusterKeysEndpoint.Key;
 import io.membership.spring.internal.actuate.ClusterKeysEndpoint.Keys;
+import io.membership.spring.internal.actuate.ClusterKeysEndpoint.Rotation;
 import io.membership.spring.internal.actuate.MemberDescriptor;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -92,6 +93,9 @@ final class ConsoleStub implements AutoCloseable {
 	volatile boolean stockIsDown;
 
 	volatile boolean encrypted = true;
+
+	/** The outcome of a key rotation. */
+	volatile Rotation rotation;
 
 	volatile boolean findings = true;
 
@@ -285,6 +289,7 @@ final class ConsoleStub implements AutoCloseable {
 								.collect(Collectors.toMap(MemberDescriptor::name,
 										(member) -> "Keyring is empty (encryption not enabled)")),
 							List.of());
+			case "clusterkeys/rotate" -> this.rotation;
 			case "clusterservices" -> Map.of("catalog", answer("clusterservices/catalog"), "local",
 					Map.of("services", List.of(Map.of("id", "shop", "checks", List.of(Map.of("id", this.check))))));
 			case "clusterservices/catalog" ->

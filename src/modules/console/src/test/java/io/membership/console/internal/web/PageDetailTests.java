@@ -125,6 +125,22 @@ class PageDetailTests extends BrowserTestSupport {
 		assertThat(this.page.text(".empty")).contains("No member has the name shop.");
 		assertThat(search("constructor=x")).isEmpty();
 		assertThat(this.page.text(".empty")).contains("No member has the tag constructor=x.");
+		assertThat(search("status=Alive")).containsExactly("shop-1", "shop-10");
+	}
+
+	@Test
+	void aCorrectSearchWithoutAResultIsNotExplainedAsAMistake() {
+		this.stub.show(List.of(member("shop-1", "alive", Map.of("zone", "a")), member("shop-2", "left", Map.of())));
+		open("#members");
+		this.page.awaitTexts(MEMBER_NAMES, "shop-1", "shop-2");
+		String none = "No member has the status failed.";
+		String apart = "The terms match different members.";
+		Map.of("failed", none, "zone=a Failed", none, "Status=FAILED", none, "shop-1 left", apart, "zone=a status=left",
+				apart, "alive broken", "Each word must be a status, or part of a name, an address or a tag.")
+			.forEach((text, explanation) -> {
+				assertThat(search(text)).as(text).isEmpty();
+				assertThat(this.page.text(".empty")).as(text).isEqualTo("No member matches. " + explanation);
+			});
 	}
 
 	@ParameterizedTest
@@ -213,6 +229,19 @@ class PageDetailTests extends BrowserTestSupport {
 	}
 
 	@Test
+	void aStallIsShownWithItsDuration() {
+		this.stub.showMembers(2);
+		this.stub.history.add("stalled", "shop-1", null, "This member was stalled for 340 ms");
+		this.stub.history.add("stalled", "shop-1", null, "This member was stalled for 52104 ms");
+		open("#timeline?q=stalled");
+		this.page.awaitTexts(".what", "shop-1 was stalled for 52 s", "shop-1 was stalled for 340 ms");
+		this.page.showView("Overview");
+		this.page.awaitText(".events", "shop-1 was stalled for 52 s");
+		this.page.activate(".events a", "shop-1");
+		this.page.awaitText(".detail .events", "Was stalled for 52 s", "Was stalled for 340 ms");
+	}
+
+	@Test
 	void aTabThatReturnsDoesNotShowOldDataAsHealthy() {
 		this.stub.findings = false;
 		this.stub.showMembers(2);
@@ -291,9 +320,14 @@ class PageDetailTests extends BrowserTestSupport {
 	}
 
 	@Test
-	void theSecondsOfAQueryAreSentAsAWholeNumber() {
+	void theSecondsOfAQueryAreAWholeNumberBelowTheTimeoutOfAProxy() {
 		this.stub.showMembers(2);
 		open("#messages");
+		Map.of("50", true, "60", false).forEach((seconds, valid) -> {
+			this.page.type("[type=number]", seconds);
+			assertThat(this.page.call("() => document.activeElement.validity.valid").asBoolean()).as(seconds)
+				.isEqualTo(valid);
+		});
 		this.page.type("[type=number]", "2.0");
 		this.page.prepareQuery("load", "");
 		this.page.confirm();

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.membership.console.internal.actuate.ClusterConsoleEndpoint.EndpointDescriptor;
+import io.membership.spring.internal.actuate.ClusterKeysEndpoint.Rotation;
 import io.membership.testing.BrowserTab;
 import io.membership.testing.RequiresProgram;
 import org.junit.jupiter.api.AutoClose;
@@ -167,14 +168,29 @@ class PageStateTests extends BrowserTestSupport {
 	}
 
 	@Test
-	void aRotationCanNameTheMembersThatAreGone() {
+	void aStoppedRotationKeepsItsKeyAndCanNameTheMembersThatAreGone() {
+		String key = "document.querySelector('[type=password]').value";
+		this.stub.rotation = new Rotation(false, "INSTALL", "1 member has failed", List.of("shop-3"), List.of());
 		try (BrowserTab page = open(3, "keys")) {
 			awaitText(page, "main", "members answered");
-			type(page, "[placeholder^=node]", "shop-3");
 			submit(page, "[type=password]", "a2V5");
 			click(page, "#dialog-yes");
-			page.await("document.querySelector('.notice') !== null");
-			assertThat(this.stub.changes).singleElement().asString().endsWith("{\"key\":\"a2V5\",\"gone\":\"shop-3\"}");
+			awaitText(page, "#notices", "The rotation stopped");
+			assertThat(page.evaluate(key).asString()).isEqualTo("a2V5");
+			click(page, ".steps a");
+			awaitText(page, ".detail h2", "shop-3");
+			follow(page, "keys", "members answered");
+			assertThat(page.evaluate(key).asString()).isEqualTo("a2V5");
+
+			this.stub.rotation = new Rotation(true, "REMOVE", null, List.of(), List.of());
+			submit(page, "[placeholder^=node]", "shop-3");
+			click(page, "#dialog-yes");
+			awaitText(page, "#notices", "The key was rotated.");
+			assertThat(this.stub.changes).hasSize(2)
+				.last()
+				.asString()
+				.endsWith("{\"key\":\"a2V5\",\"gone\":\"shop-3\"}");
+			assertThat(page.evaluate(key).asString()).isEmpty();
 		}
 	}
 

@@ -325,6 +325,7 @@ class ProxiedConsoleTests extends BrowserTestSupport {
 					: response.startsWith("HTTP") ? loss : "");
 			this.page.publishEvent("deploy");
 			this.page.awaitText(".notice", "Publishing deploy", "may have been carried out");
+			assertThat(this.page.text(".notice")).contains("shop-1's own address");
 			this.page.assertFits("unknown-outcome", OperatorPage.PHONE);
 			this.page.activate(".notice button", "Dismiss");
 		}
@@ -349,7 +350,8 @@ class ProxiedConsoleTests extends BrowserTestSupport {
 
 		this.page.publishEvent("deploy");
 		this.page.awaitText(".notice", "deploy");
-		assertThat(this.page.text(".notice")).contains("already received", "may have been carried out");
+		assertThat(this.page.text(".notice")).contains("already received", "may have been carried out")
+			.doesNotContain("own address");
 		this.page.publishEvent("deploy");
 		this.page.awaitText(".notice", "deploy was published.");
 		eventually(() -> assertThat(userEvents(member)).containsExactly("deploy", "deploy"));
@@ -366,7 +368,7 @@ class ProxiedConsoleTests extends BrowserTestSupport {
 		this.own.responding.complete(true);
 
 		this.page.awaitText(".notice", ".");
-		assertThat(this.page.text(".notice")).contains("may have been carried out");
+		assertThat(this.page.text(".notice")).contains("may have been carried out", "shop-1's own address");
 		assertThat(this.second.changes).isEmpty();
 	}
 
