@@ -6,7 +6,7 @@ import {consoleOf, health, losesMessages, viewsThat, watchingSince} from './heal
 import {eventHistory, historyProblem, isHistoryUnavailable} from './history.js';
 import {tagPairs, worstFirst} from './members.js';
 import {diagnosisFeed, isMessage, overviewFeed, store} from './store.js';
-import {eventItems} from './timeline.js';
+import {eventItems, stallMillis} from './timeline.js';
 
 export const title = 'Overview';
 export const needs = ['cluster'];
@@ -14,6 +14,7 @@ export const needs = ['cluster'];
 const ROWS = 8;
 const CHANGES = 6;
 const FRESH_SECONDS = 30;
+const FREEZE_MILLIS = 5000;
 const REPETITIVE = ['stalled', 'updated', 'suspected', 'recovered'];
 
 let parts = null;
@@ -148,8 +149,10 @@ function trend() {
 /** Returns the latest changes, with one event of each repetitive kind, so that a failure stays in sight. */
 function recent() {
   const seen = new Set();
+  // A brief pause often follows a freeze, and must not hide it.
+  const topic = (event) => stallMillis(event) >= FREEZE_MILLIS ? 'frozen' : event.kind;
   return eventHistory.events.filter((event) => !isMessage(event) && event.kind !== 'discovered').reverse()
-    .filter(({kind}) => !REPETITIVE.includes(kind) || (!seen.has(kind) && seen.add(kind))).slice(0, CHANGES)
+    .filter((event) => !REPETITIVE.includes(event.kind) || (!seen.has(topic(event)) && seen.add(topic(event)))).slice(0, CHANGES)
     .map((event) => event.member && event.kind !== 'stalled' ? {...event, text: null} : event);
 }
 

@@ -39,8 +39,13 @@ function group(event) {
   return KINDS[event.kind]?.[1] ?? 'cluster events';
 }
 
+/** Returns the duration of a stall, or zero for any other event. */
+export function stallMillis({kind, text}) {
+  return kind === 'stalled' ? Number(text?.match(/(\d+) ms$/)?.[1] ?? 0) : 0;
+}
+
 function describe(event, named = true) {
-  const millis = event.kind === 'stalled' && event.text?.match(/(\d+) ms$/)?.[1];
+  const millis = stallMillis(event);
   if (millis) {
     return `was stalled for ${millis < 1000 ? `${millis} ms` : duration(millis)}`;
   }

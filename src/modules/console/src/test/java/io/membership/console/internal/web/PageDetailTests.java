@@ -231,12 +231,15 @@ class PageDetailTests extends BrowserTestSupport {
 	@Test
 	void aStallIsShownWithItsDuration() {
 		this.stub.showMembers(2);
-		this.stub.history.add("stalled", "shop-1", null, "This member was stalled for 340 ms");
-		this.stub.history.add("stalled", "shop-1", null, "This member was stalled for 52104 ms");
+		for (int millis : List.of(52104, 1200, 340)) {
+			this.stub.history.add("stalled", "shop-1", null, "This member was stalled for " + millis + " ms");
+		}
 		open("#timeline?q=stalled");
-		this.page.awaitTexts(".what", "shop-1 was stalled for 52 s", "shop-1 was stalled for 340 ms");
+		this.page.awaitText(".events", "shop-1 was stalled");
+		assertThat(this.page.text(".what")).containsSubsequence("for 340 ms", "for 1 s", "for 52 s");
 		this.page.showView("Overview");
-		this.page.awaitText(".events", "shop-1 was stalled for 52 s");
+		this.page.awaitText(".events", "shop-1 was stalled");
+		assertThat(this.page.text(".events")).contains("for 340 ms", "for 52 s").doesNotContain("for 1 s");
 		this.page.activate(".events a", "shop-1");
 		this.page.awaitText(".detail .events", "Was stalled for 52 s", "Was stalled for 340 ms");
 	}
