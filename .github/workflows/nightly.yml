@@ -115,14 +115,27 @@ jobs:
           ./mvnw -B test -pl membership-core -am -Dtest=DetectorExperimentTests -Dsurefire.failIfNoSpecifiedTests=false
           -Dmembership.detector.report=true -Dtest.jit=4
 
-  # Do the tests notice a broken promise? Each group is a file in src/testing/mutants.
+  # Each group is a file in src/testing/mutants.
+  mutant-groups:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    outputs:
+      groups: ${{ steps.list.outputs.groups }}
+    steps:
+      - uses: actions/checkout@v7
+      - id: list
+        working-directory: src/testing/mutants
+        run: echo "groups=$(jq -cn '$ARGS.positional | map(rtrimstr(".sh"))' --args -- *.sh)" >> "$GITHUB_OUTPUT"
+
+  # Do the tests notice a broken promise?
   mutants:
+    needs: mutant-groups
     runs-on: ubuntu-latest
     timeout-minutes: 330
     strategy:
       fail-fast: false
       matrix:
-        group: [encryption, endpoints, maps, mdns, members, packets, requests, startup, streams, tls]
+        group: ${{ fromJSON(needs.mutant-groups.outputs.groups) }}
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
