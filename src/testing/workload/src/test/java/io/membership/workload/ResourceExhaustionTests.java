@@ -140,7 +140,8 @@ class ResourceExhaustionTests {
 		this.process.setLimit("nofile", "1024");
 		this.victim.submit("leak true");
 		this.victim.awaitEntry("completed leak true");
-		// JDK 17.0.15 can close an unrelated descriptor if it has none to start a process
+		// If JDK 25.0.3 cannot create the pipes for a process, it closes two arbitrary
+		// descriptors, such as the standard input that carries the victim's commands.
 		List<Feature> features = FEATURES.stream().filter((feature) -> !feature.command().equals("script")).toList();
 		workDuringShortage(features, "open-file", "Too many open files");
 		this.victim.submit("leak false");
