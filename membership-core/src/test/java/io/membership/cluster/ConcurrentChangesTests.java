@@ -7,11 +7,13 @@ import java.util.List;
 import io.membership.ClusterMember;
 import io.membership.MemberStatus;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What a reader sees of the members while many come and go at the same moment. */
+@Tag("ci")
 class ConcurrentChangesTests extends ClusterScenario {
 
 	private static final int MEMBERS = 20;

@@ -62,6 +62,7 @@ class DirectQueryTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@CsvSource({ "0.01, 100, 2000", "0.2, 100, 300", "0.2, 1024, 300", "0.01, 5000, 300", "0.01, 1048576, 5" })
+	@Tag("ci")
 	@Verifies({ "delivery-ask", "delivery-at-most-once" })
 	void everyQueryIsAnsweredAndRunsOnceDespitePacketLoss(double loss, int size, int count) {
 		formEchoes(3);

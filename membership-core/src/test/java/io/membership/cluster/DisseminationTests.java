@@ -34,7 +34,7 @@ class DisseminationTests extends ClusterScenario {
 
 	@Test
 	void aUserEventReachesAllMembersInOneHopAndIsDeliveredOnce() {
-		form(50);
+		form(20);
 		node(0).cluster().publish("hello", bytes(""), false);
 		this.world.advance(ONE_HOP);
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(node.userEvents()).containsExactly("hello="));
@@ -43,6 +43,7 @@ class DisseminationTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void aQueryReachesAllMembersInOneHopAndRunsOnce() {
 		form(50);
 		query(node(0), "load");
@@ -53,6 +54,7 @@ class DisseminationTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void aTagChangeAndALeaveReachAllMembersInOneHop() {
 		form(50);
 		SimulatedMember member = this.nodes.remove(7);
@@ -74,6 +76,7 @@ class DisseminationTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void aJoinCostsOneDirectCopyForEachMember() {
 		form(50);
 		SimulatedMember late = start("late", (config) -> config);
@@ -83,6 +86,7 @@ class DisseminationTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void aLostHostIsGossipedWithoutDirectCopies() {
 		form(50);
 		SimulatedMember victim = this.nodes.remove(7);

@@ -47,6 +47,7 @@ class EventBurstTests extends ClusterScenario {
 
 	/** Packets of one moment overtake each other, also the first one of a burst. */
 	@Test
+	@Tag("ci")
 	void aBurstThatOthersReceiveInAnyOrderArrivesCompletely() {
 		form(3);
 		run(60);
@@ -88,6 +89,7 @@ class EventBurstTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 3000 })
+	@Tag("ci")
 	void eventsPublishedBeforeTheJoinReachTheClusterOnce(int earlier) {
 		form(3);
 		burst(node(0), earlier);
@@ -183,6 +185,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void heavyPacketLossLosesFewEventsAndDuplicatesNone() {
 		form(5);
 		this.simulation.network().loss(0.2);
@@ -193,6 +196,7 @@ class EventBurstTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void concurrentBurstsFromSeveralMembersArriveCompletely() {
 		form(5);
 		List<List<String>> sent = this.nodes.stream().map((node) -> burst(node, 500)).toList();

@@ -90,6 +90,7 @@ class KeyRotationTests {
 
 	@ParameterizedTest
 	@EnumSource
+	@Tag("ci")
 	void aRotationWaitsForAMemberThatPausesBriefly(Phase phase) {
 		List<SimulatedMember> five = form(5);
 		CompletableFuture<KeyRotation> rotation = five.get(0).cluster().keys().rotate(NEW);

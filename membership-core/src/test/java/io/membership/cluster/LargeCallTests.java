@@ -11,6 +11,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.Middleboxes;
 import io.membership.simulation.Network;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +56,7 @@ class LargeCallTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void aFullLinkCarriesTheNewestCallAndDropsExpiredOnes() {
 		this.answerSize = 10;
 		openLinks(ROUND_TRIP);

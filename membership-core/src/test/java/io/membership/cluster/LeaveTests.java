@@ -10,6 +10,7 @@ import io.membership.MemberStatus;
 import io.membership.cluster.internal.config.DefaultLeaveConfig;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -128,6 +129,7 @@ class LeaveTests extends ClusterScenario {
 	/** A start that fails soon after the member's, at any moment of its join. */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("ci")
 	void aMemberThatLeavesWhileItJoinsIsNeverSeenAsFailed(boolean knownFromBefore) {
 		form(3);
 		if (knownFromBefore) {

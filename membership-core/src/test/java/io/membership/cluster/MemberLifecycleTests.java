@@ -18,6 +18,7 @@ import io.membership.internal.spi.InternalCluster;
 import io.membership.internal.spi.MemberDetails;
 import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -112,6 +113,7 @@ class MemberLifecycleTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 3, 8, 12, 60 })
+	@Tag("ci")
 	void aMemberThatWasForcedToLeaveDuringAPartitionIsAliveAgainAndCanFail(int seconds) {
 		form(4);
 		this.simulation.network()

@@ -117,6 +117,7 @@ class MessageRateTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void answeredQueriesDoNotCountAsDropped() {
 		form(2, (config) -> config, (config) -> config.withGossip((gossip) -> gossip.withBandwidth(128 * 1024L))
 			.withLimits((limits) -> limits.withMemory(32 << 20)));

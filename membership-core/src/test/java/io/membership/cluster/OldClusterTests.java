@@ -108,6 +108,7 @@ class OldClusterTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void callsWorkAfterTheDuplicateWindowsOfEarlierRunsHaveExpired() {
 		for (int i = 0; i < 6; i++) {
 			assertMessagesArriveOnce();

@@ -25,9 +25,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Queries and calls that a member cannot carry are rejected immediately. */
 class QueryLimitTests extends ClusterScenario {
 
+	@Test
+	void eachQueryOfABurstIsCompleteOrRejectedImmediately() {
+		assertThatEachQueryIsCompleteOrRejected(3, 1, 850);
+	}
+
 	@ParameterizedTest
-	@CsvSource({ "3, 3, 0", "3, 1, 850", "6, 6, 850" })
-	void eachQueryOfABurstIsCompleteOrRejectedImmediately(int members, int senders, int size) {
+	@CsvSource({ "3, 0", "6, 850" })
+	@Tag("ci")
+	void eachQueryOfConcurrentBurstsIsCompleteOrRejectedImmediately(int members, int size) {
+		assertThatEachQueryIsCompleteOrRejected(members, members, size);
+	}
+
+	private void assertThatEachQueryIsCompleteOrRejected(int members, int senders, int size) {
 		form(members, (config) -> config, QueryLimitTests::withSmallHeap);
 		this.nodes.forEach(ClusterScenario::answerWithName);
 		QueryRequest request = QueryRequest.of("load", new byte[size]);
@@ -43,6 +53,7 @@ class QueryLimitTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void queriesThatGossipDeliversFirstDoNotOverflowTheDirectCopies() {
 		form(4, (config) -> config, (gossip) -> gossip.withLimits((limits) -> limits.withMemory(4 << 20)));
 		this.nodes.forEach(ClusterScenario::answerWithName);

@@ -9,6 +9,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Verifies;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,7 @@ class RemovedMemberTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberWhoseExitIsConfirmedIsDialedUntilItIsReaped() {
 		node(2).crash();
 		assertThat(countLaterAttempts(node(0))).isPositive();

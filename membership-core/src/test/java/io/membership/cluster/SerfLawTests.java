@@ -21,6 +21,7 @@ import io.membership.internal.wire.SerfMessage;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SerfLawTests {
 
 	@Property(tries = 20)
+	@Tag("ci")
 	void aMemberIsAuthoritativeAboutItselfAndItsUpdatesStillArrive(FuzzedDataProvider data) throws Exception {
 		Draw draw = new Draw(data);
 		World world = new World();
@@ -60,6 +62,7 @@ class SerfLawTests {
 	}
 
 	@Property(tries = 40)
+	@Tag("ci")
 	void aBadRecordInAStateDoesNotAffectTheOthers(FuzzedDataProvider data) throws Exception {
 		Draw draw = new Draw(data);
 		World world = new World();

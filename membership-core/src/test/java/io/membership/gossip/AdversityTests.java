@@ -51,6 +51,7 @@ class AdversityTests {
 
 	@ParameterizedTest
 	@CsvSource({ "3, 1, 3", "3, 10, 5", "10, 5, 1", "20, 30, 2", "20, 120, 1" })
+	@Tag("ci")
 	@Verifies("members-paused")
 	void aMemberThatWasPausedAccusesNoOtherMember(int size, int seconds, int times) {
 		List<SimulatedMember> members = this.cluster.form(size);

@@ -375,6 +375,7 @@ class ArrivalTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aColdStartOfManyMembersTakesOneGraceAndFewExchanges() {
 		InetSocketAddress[] all = Stream.generate(this::unusedAddress).limit(50).toArray(InetSocketAddress[]::new);
 		List<SimulatedMember> members = IntStream.range(0, all.length)
@@ -389,6 +390,7 @@ class ArrivalTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5 })
+	@Tag("ci")
 	void aColdStartWithEmptyStatesTakesOneGrace(int randomSeed) {
 		SimulatedCluster cold = Memberlists.cluster(randomSeed);
 		InetSocketAddress[] all = Stream.generate(cold.simulation()::nextAddress)

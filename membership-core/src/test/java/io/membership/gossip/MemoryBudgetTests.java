@@ -112,6 +112,7 @@ class MemoryBudgetTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void membersThatNeverAnsweredAreEvictedForNewOnesAndResponsiveMembersStay() {
 		SimulatedMember a = this.cluster.startMemberlist("a",
 				(config) -> config.withLimits((limits) -> limits.withMemory(4 << 20)));

@@ -24,6 +24,7 @@ class OutageTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 45, 25, 10 })
+	@Tag("ci")
 	void aCpuLimitDoesNotDelayTheDetectionOfAVanishedHost(int percent) {
 		assertThat(detectionWithCpuLimit(percent)).isLessThan(detectionWithCpuLimit(100) + 1);
 	}
@@ -62,6 +63,7 @@ class OutageTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(longs = { 12, 13, 20, 22 })
+	@Tag("ci")
 	void starvedMembersDoNotFailEachOther(long seed) {
 		Outages outages = new Outages(10, seed);
 		List<SimulatedMember> starved = outages.world.members().subList(1, 10);
@@ -102,6 +104,7 @@ class OutageTests {
 	/** Without the exit watch, crashed processes look like a firewall that rejects. */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("ci")
 	void aLostZoneCausesNoBurstOfPushPulls(boolean refusesConnections) {
 		Outages outages = new Outages(100, 1,
 				(config) -> Memberlists.unassisted(config).withProbe((probe) -> probe.withExitWatch(false)));
@@ -116,6 +119,7 @@ class OutageTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = 40)
+	@Tag("ci")
 	void earlierCrashesDoNotDelayAHeal(int size) {
 		Outages outages = new Outages(size, 1);
 		outages.vanish(size / 4);
@@ -134,6 +138,7 @@ class OutageTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberThatJoinsAtAnyMomentOfAFailureDoesNotKeepTheFailedMember() {
 		for (int millis = 0; millis < 8000; millis += 500) {
 			Outages outages = new Outages(10, millis);

@@ -203,6 +203,7 @@ class RestartTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2 })
+	@Tag("ci")
 	void membersThatSwapTheirAddressesInARollingRestartAgreeSoon(int seed) {
 		SimulatedCluster cluster = Memberlists.cluster(9200 + seed);
 		List<SimulatedMember> old = cluster.form(20);

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Several processes end at the same time, and the others learn of it soon. */
+@Tag("ci")
 class SimultaneousCrashTests {
 
 	@AutoClose
@@ -24,7 +25,6 @@ class SimultaneousCrashTests {
 	/** Members, crashes among them, and the seconds until every survivor knows. */
 	@ParameterizedTest
 	@CsvSource({ "3, 1, 7", "6, 1, 10", "6, 3, 8", "5, 4, 8", "8, 4, 10", "20, 10, 12" })
-	@Tag("ci")
 	void everySurvivorLearnsOfEveryCrashSoon(int size, int crashes, int seconds) {
 		for (int seed = 1; seed <= 20; seed++) {
 			SimulatedCluster cluster = Memberlists.cluster(seed);

@@ -18,6 +18,7 @@ import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.Eventually;
 import io.membership.testing.Verifies;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -165,6 +166,7 @@ class SlowApplicationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void membersThatComeAndGoWhileTheApplicationIsStuckDoNotFillTheMemory() {
 		List<MemberlistEvent> told = new ArrayList<>();
 		SimulatedMember a = this.cluster.startMemberlist("a", this.cluster.simulation().nextAddress(),

@@ -45,6 +45,7 @@ class UnreachableMemberTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1, UDP", "2, UDP", "2, TCP", "20, UDP" })
+	@Tag("ci")
 	void aMemberWithAWrongAddressFailsAtMostTwiceAndLogsWhy(int peers, PacketProtocol packets) {
 		SimulatedCluster cluster = Memberlists.cluster(peers,
 				(config) -> config.withTransport((transport) -> transport.withPackets(packets)));

@@ -29,6 +29,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
 import io.membership.testing.Verifies;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,6 +169,7 @@ class FirstStartTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("ci")
 	void aSeedThatResolvesDoesNotHideThatAnotherLookupFails(boolean isOwn) throws IOException {
 		use("nameserver 10.96.0.10");
 		register("node-1.test", (isOwn ? this.own : this.cluster.simulation().nextAddress()).getAddress());

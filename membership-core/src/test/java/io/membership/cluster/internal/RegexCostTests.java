@@ -7,6 +7,7 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.membership.testing.Draw;
 import io.membership.testing.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,6 +63,7 @@ class RegexCostTests {
 	}
 
 	@Property(tries = 20_000)
+	@Tag("ci")
 	void aCheapExpressionCompilesToASmallProgram(FuzzedDataProvider data) {
 		Draw draw = new Draw(data);
 		List<String> tokens = List.of("a", "a{99}", "{99}", "){99}", "(", ")", "[", "]", "[^", "-", "[:alpha:]", "\\",

@@ -27,13 +27,11 @@ class GoldenVectorTests {
 
 	@Test
 	void everyVectorIsInAtLeastOneTest() {
-		List<String> unused = Vector.all()
-			.filter((vector) -> Stream.of(packets(), streams(), injected(), bodies(), compressions())
-				.flatMap((vectors) -> vectors)
-				.noneMatch((other) -> other.name().equals(vector.name())))
+		List<String> used = Stream.of(packets(), streams(), injected(), bodies(), compressions())
+			.flatMap((vectors) -> vectors)
 			.map(Vector::name)
 			.toList();
-		assertThat(unused).isEmpty();
+		assertThat(Vector.all().map(Vector::name)).isSubsetOf(used);
 		assertThat(Vector.all()).hasSizeGreaterThan(130);
 	}
 

@@ -22,6 +22,7 @@ import io.membership.spring.event.UserEvent;
 import io.membership.testing.Eventually;
 import io.membership.testing.ExpectedError;
 import io.membership.testing.Verifies;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -200,6 +201,7 @@ class AnnotatedMethodTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void membersWhoseMethodsQueryEachOtherDoNotDeadlock() {
 		this.runner.withBean(AskingMethods.class).run((one) -> {
 			String address = "127.0.0.1:" + one.getBean(Cluster.class).memberlist().localMember().address().getPort();

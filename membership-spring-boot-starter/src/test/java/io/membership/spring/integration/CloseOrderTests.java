@@ -9,6 +9,7 @@ import io.membership.MemberStatus;
 import io.membership.gossip.Memberlist;
 import io.membership.gossip.MemberlistFixture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -58,6 +59,7 @@ class CloseOrderTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void closingTwiceLeavesOnce() {
 		ConfigurableApplicationContext context = run();
 		context.close();

@@ -175,6 +175,7 @@ class ClusterTemplateTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void anAnswerThatCannotBeConvertedDoesNotHarmTheOthers() {
 		ClusterTemplate a = start("a");
 		start("7");
@@ -327,6 +328,7 @@ class ClusterTemplateTests {
 	}
 
 	@Test
+	@Tag("ci")
 	@Verifies("faults-ask")
 	void aBusyHandlerRejectsFurtherCallsAndDoesNotBlockOtherHandlers() {
 		ClusterTemplate a = start("a");

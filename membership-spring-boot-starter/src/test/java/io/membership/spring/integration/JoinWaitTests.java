@@ -66,6 +66,7 @@ class JoinWaitTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberThatJoinsLaterEndsTheWait() {
 		int port = Ports.reserve();
 		CompletableFuture<Integer> membersWhenReady = new CompletableFuture<>();

@@ -215,6 +215,7 @@ class MemberTlsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "TLS_TYPO, TLSv1.3", "TLS_AES_128_GCM_SHA256, TLSv9", "TLS_AES_128_GCM_SHA256, TLSv1.2" })
+	@Tag("ci")
 	@Verifies("encryption-configured")
 	void aBundleWhoseOptionsAllowNoHandshakeFailsStartup(String cipher, String protocol) {
 		String options = "spring.ssl.bundle.pem.members.options.";
@@ -226,6 +227,7 @@ class MemberTlsTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void anEmptyPeerNameFailsStartupUnlessItIsIntended() {
 		String empty = "membership.ssl.peer-name=";
 		assertThatThrownBy(() -> start("one", TestCertificates.MEMBER, empty)).hasStackTraceContaining("ssl.peer-name")

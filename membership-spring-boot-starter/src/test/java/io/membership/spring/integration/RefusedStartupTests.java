@@ -86,6 +86,7 @@ class RefusedStartupTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void failFastFailsItWithTheReason(CapturedOutput output) {
 		String seed = address(this.applications.start("old", "membership.cluster-name=shop"));
 		assertThatThrownBy(() -> this.applications.start("new", "membership.cluster-name=shpo",
@@ -95,6 +96,7 @@ class RefusedStartupTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aForeignSeedAmongGoodOnesIsHarmless() {
 		String foreign = address(this.applications.startAlone("foreign", "membership.cluster-name=billing"));
 		String good = address(this.applications.startAlone("old", "membership.cluster-name=shop"));
@@ -104,6 +106,7 @@ class RefusedStartupTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void onlyItsOwnApplicationRefusesAMemberThatIsAmongItsSeeds() {
 		String foreign = address(this.applications.startAlone("foreign", "spring.application.name=billing",
 				"membership.cluster-name=billing"));

@@ -98,6 +98,7 @@ class StartupAndShutdownTests {
 
 	@ParameterizedTest
 	@CsvSource({ "applicationTaskExecutor, ''", "taskScheduler, ''" })
+	@Tag("ci")
 	@Verifies("member-events-usable")
 	void aTaskThatSpringWaitsForCanCallAnyMember(String executor, String properties) throws Exception {
 		ConfigurableApplicationContext self = join(properties);

@@ -25,6 +25,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.ProgramResult;
 import io.membership.testing.RequiresProgram;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ class ClusterSnapshotTests {
 
 	@ParameterizedTest
 	@CsvSource({ "3000, 3000", "1, 60000" })
+	@Tag("ci")
 	void anOversizedSnapshotIsRefusedAndKept(int nameLength, int members) throws IOException {
 		Files.write(this.path,
 				IntStream.range(0, members)

@@ -103,6 +103,7 @@ class NameConflictTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 15, 120 })
+	@Tag("ci")
 	void aReplacementJoinsSoonAfterItsPredecessorHasStopped(int secondsOfOverlap) {
 		form(3);
 		SimulatedMember replacement = start("n2", (config) -> config);
@@ -120,6 +121,7 @@ class NameConflictTests extends ClusterScenario {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberThatLostItsNameDoesNotReturnOnceItHasLeft() {
 		form(3);
 		SimulatedMember intruder = start("n2", (config) -> config);
@@ -134,6 +136,7 @@ class NameConflictTests extends ClusterScenario {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 300, 1000, 2000, 3000, 5000, 10000 })
+	@Tag("ci")
 	void aMemberThatRestartsAtAnotherAddressKeepsItsName(int millisDown) {
 		for (UnaryOperator<MemberlistConfig> profile : List.<UnaryOperator<MemberlistConfig>>of((lan) -> lan,
 				(lan) -> lan.withProbe((probe) -> MemberlistConfig.wan("any").probe()))) {

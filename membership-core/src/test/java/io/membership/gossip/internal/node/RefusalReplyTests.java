@@ -25,6 +25,7 @@ import io.membership.internal.wire.WireDrop;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.simulation.internal.InternalSimulation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -102,6 +103,7 @@ class RefusalReplyTests {
 	/** The alerts need two drops in six minutes. */
 	@ParameterizedTest
 	@MethodSource("mismatches")
+	@Tag("ci")
 	void aRefusedMemberKeepsCountingAndDiagnosesTheCause(UnaryOperator<MemberlistConfig> seedSettings,
 			UnaryOperator<MemberlistConfig> ownSettings, WireDrop reason, String advice) {
 		SimulatedMember seed = start("seed", seedSettings);

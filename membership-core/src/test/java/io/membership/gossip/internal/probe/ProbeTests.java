@@ -26,6 +26,7 @@ import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -329,6 +330,7 @@ class ProbeTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void blockedUdpIsLoggedEveryTenMinutesRegardlessOfTheNumberOfPeers() {
 		List<SimulatedMember> members = this.cluster.form(4);
 		this.cluster.simulation().network().conditions(LinkConditions.GOOD.withPacketsBlocked());

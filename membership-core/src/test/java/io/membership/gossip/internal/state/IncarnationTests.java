@@ -14,6 +14,7 @@ import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,7 @@ class IncarnationTests {
 	@ValueSource(longs = { 0x7fff_fffeL, 0x7fff_ffffL, 0x8000_0000L, 0x8000_0001L,
 			Incarnations.RESERVED_RANGE_START - 2, Incarnations.RESERVED_RANGE_START - 1,
 			Incarnations.RESERVED_RANGE_START, Incarnations.RESERVED_RANGE_START + 1, MAX - 1, MAX })
+	@Tag("ci")
 	void noForgedAccusationEvictsALiveMember(long incarnation) {
 		List<SimulatedMember> members = this.cluster.form(5);
 		ScriptedPeer liar = new ScriptedPeer(this.cluster, "liar");

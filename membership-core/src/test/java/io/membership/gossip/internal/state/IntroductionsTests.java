@@ -122,6 +122,7 @@ class IntroductionsTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aNewcomerSoonLearnsOfALeaveConcurrentWithItsJoin() {
 		List<SimulatedMember> members = IntStream.range(0, 60).mapToObj(this::startOnLoopback).toList();
 		members.subList(1, 60).forEach((member) -> member.join(members.get(0)));

@@ -99,6 +99,7 @@ class SilentSeedsTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 200 })
+	@Tag("ci")
 	@Verifies("members-silent-seeds")
 	void aHostNameWhoseLookupHangsDoesNotDelayTheOtherSeeds(int names) throws IOException {
 		CompletableFuture<Void> hung = new CompletableFuture<>();

@@ -29,6 +29,7 @@ import io.membership.spring.event.MemberRecoveredEvent;
 import io.membership.spring.event.MemberSuspectedEvent;
 import io.membership.spring.event.MemberUpdatedEvent;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -152,19 +153,37 @@ class MemberStatusTests {
 	private SimulatedApplication application;
 
 	static Stream<Arguments> everyViewOfAPeerMatchesItsStatus() {
+		return rowsIn(Topology.WITH_OTHER);
+	}
+
+	static Stream<Arguments> everyViewOfTheOnlyPeerMatchesItsStatus() {
+		return rowsIn(Topology.ONLY_PEER, Topology.ONLY_SEED);
+	}
+
+	private static Stream<Arguments> rowsIn(Topology... topologies) {
 		return TRANSITIONS.lines()
 			.skip(1)
 			.filter((line) -> !line.isBlank())
 			.map(Row::parse)
 			.flatMap((row) -> Stream.of(Protocol.values())
 				.filter(row::appliesTo)
-				.flatMap((protocol) -> Stream.of(Topology.values())
-					.map((topology) -> Arguments.of(row, protocol, topology))));
+				.flatMap((protocol) -> Stream.of(topologies).map((topology) -> Arguments.of(row, protocol, topology))));
 	}
 
 	@ParameterizedTest(name = "{0}: {1}, {2}")
 	@MethodSource
 	void everyViewOfAPeerMatchesItsStatus(Row row, Protocol protocol, Topology topology) {
+		assertEveryView(row, protocol, topology);
+	}
+
+	@ParameterizedTest(name = "{0}: {1}, {2}")
+	@MethodSource
+	@Tag("ci")
+	void everyViewOfTheOnlyPeerMatchesItsStatus(Row row, Protocol protocol, Topology topology) {
+		assertEveryView(row, protocol, topology);
+	}
+
+	private void assertEveryView(Row row, Protocol protocol, Topology topology) {
 		start(protocol, topology);
 		int earlierEvents = 0;
 		for (String step : row.steps()) {

@@ -23,6 +23,7 @@ import io.membership.testing.SlowStart;
 import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -48,7 +49,7 @@ class StartingMemberTests {
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(Application.class)
 		.withProperties("membership.queries.timeout-multiplier=600", "membership.suspicion.multiplier=100",
-				"membership.wait-for-join=2m");
+				"membership.wait-for-join=2m", "membership.gossip.interval=20ms");
 
 	/** What has reached the starting member, whether or not it has been delivered. */
 	private final List<String> arrived = new CopyOnWriteArrayList<>();
@@ -104,6 +105,7 @@ class StartingMemberTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void askWaitsForTheRefreshAndOneThatTimedOutIsNeverCalled() {
 		assertThatExceptionOfType(QueryTimeoutException.class)
 			.isThrownBy(() -> askStarting("abandoned").timeout(SHORT_TIMEOUT).answer(String.class));
@@ -132,6 +134,7 @@ class StartingMemberTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aQueryOfEitherMemberOmitsTheStartingOneAtItsTimeout() {
 		for (Application sender : List.of(this.peer, this.starting)) {
 			ClusterTemplate.QuerySpec query = sender.cluster.query("echo").payload("short").timeout(SHORT_TIMEOUT);
@@ -142,6 +145,7 @@ class StartingMemberTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aQueryOfEitherMemberWaitsForTheRefresh() {
 		List<CompletableFuture<Map<String, String>>> queries = List.of(
 				this.peer.cluster.query("echo").payload("early").answersAsync(String.class),
@@ -179,6 +183,7 @@ class StartingMemberTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void memberEventsAreQueuedUntilTheRefreshAndThenDeliveredOnceAndInOrder() {
 		List.of("1", "2").forEach(this::setVersionAndAwaitArrival);
 		assertThat(this.starting.memberEvents).isEmpty();
@@ -195,6 +200,7 @@ class StartingMemberTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void anOrderedRefreshListenerFinishesBeforeAnythingIsDelivered() {
 		publishAndAwaitArrival("queued");
 		CompletableFuture<String> waiting = askStarting("waiting").answerAsync(String.class);
@@ -210,6 +216,7 @@ class StartingMemberTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberWhoseLifecycleFailsLeavesAndDiscardsItsQueuedEvents() {
 		publishAndAwaitArrival("queued");
 		this.start.fail();

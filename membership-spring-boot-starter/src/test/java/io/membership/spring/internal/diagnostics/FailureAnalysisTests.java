@@ -18,6 +18,7 @@ import io.membership.spring.OnUserEvent;
 import io.membership.spring.autoconfigure.ClusterConfigCustomizer;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.Ports;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,7 @@ class FailureAnalysisTests {
 			"tags.zone=${ZONE}|The property membership.tags.zone is invalid: nothing resolves|Set ZONE",
 			"encryption.keys=|keys is invalid: it is set, but empty|membership.encryption.required=false",
 			"protocol=zab|It is not a known protocol|Set membership.protocol to serf" })
+	@Tag("ci")
 	void aBadPropertyIsReportedWithItsValueAndAdvice(String property, String description, String action,
 			CapturedOutput output) {
 		assertThatThrownBy(() -> run("--membership." + property));

@@ -86,6 +86,7 @@ abstract class AbstractJdbcSeedsTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void tenMembersThatStartConcurrentlyWithoutATableFormOneCluster() {
 		List<AnnotationConfigApplicationContext> all = IntStream.range(0, 10)
 			.mapToObj((i) -> this.members.create(this.pool, ALWAYS))
@@ -258,6 +259,7 @@ abstract class AbstractJdbcSeedsTests {
 
 	/** The halves have never met, so nothing but the table can merge them. */
 	@Test
+	@Tag("ci")
 	void theHalvesOfAPartitionMergeWhenItHeals() {
 		AtomicBoolean healed = new AtomicBoolean();
 		AtomicInteger refused = new AtomicInteger();

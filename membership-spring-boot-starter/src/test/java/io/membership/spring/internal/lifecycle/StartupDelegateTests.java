@@ -10,6 +10,7 @@ import io.membership.gossip.Membership;
 import io.membership.testing.Eventually;
 import io.membership.testing.TestApplications;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import static io.membership.testing.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Startup with a delegate that takes its time to decide on the members. */
+@Tag("ci")
 class StartupDelegateTests {
 
 	@RegisterExtension

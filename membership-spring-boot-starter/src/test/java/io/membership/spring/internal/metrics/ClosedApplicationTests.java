@@ -5,6 +5,7 @@ import java.lang.ref.WeakReference;
 import io.membership.gossip.Memberlist;
 import io.membership.testing.TestApplications;
 import io.micrometer.core.instrument.MeterRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -15,6 +16,7 @@ import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Spring Boot leaves the registry of a closed application in Micrometer's global one. */
+@Tag("ci")
 class ClosedApplicationTests {
 
 	@RegisterExtension

@@ -8,6 +8,7 @@ import io.membership.catalog.CatalogCluster.Node;
 import io.membership.catalog.internal.ServiceDiscovery;
 import io.membership.catalog.internal.local.CheckProbe.Result;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,6 +58,7 @@ class CheckRulesTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aServiceThatStaysCriticalIsDeregisteredAndOneThatRecoversIsNot() {
 		CheckRules rules = CheckRules.DEFAULT.withDeregisterAfter(Duration.ofMinutes(2));
 		this.findings = "+---------++----+-";

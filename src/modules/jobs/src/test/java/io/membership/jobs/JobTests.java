@@ -409,6 +409,7 @@ class JobTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
+	@Tag("ci")
 	void aRunOnTheSmallerSideIsInvalidBeforeTheLargerSideStartsTheJob(long seed) {
 		this.coordinations = new Coordinations(QuorumConfig.DEFAULT.withSize(3));
 		start(5, seed);

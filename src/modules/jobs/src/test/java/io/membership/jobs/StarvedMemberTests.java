@@ -62,6 +62,7 @@ class StarvedMemberTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 3, 5 })
+	@Tag("ci")
 	void theNextInLineTakesOverWhenTheOldestIsCutOff(int members) {
 		cutOffTheOldest(members, 1);
 	}

@@ -1,6 +1,7 @@
 package com.example.orders;
 
 import io.membership.spring.ClusterTemplate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -12,6 +13,7 @@ import static org.mockito.Mockito.verify;
 
 @SpringBootTest(properties = "membership.enabled=false")
 @Import(DeploymentsTests.Deployments.class)
+@Tag("ci")
 class DeploymentsTests {
 
 	@MockitoBean

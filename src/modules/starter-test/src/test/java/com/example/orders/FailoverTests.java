@@ -6,6 +6,7 @@ import java.util.Map;
 import io.membership.MemberStatus;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.test.ClusterSimulation;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +21,7 @@ class FailoverTests {
 	}
 
 	@ClusterSimulation(seeds = 5)
+	@Tag("ci")
 	void tagsSurviveAPartition(SimulatedCluster.Builder builder) {
 		SimulatedCluster cluster = builder.settings((config) -> config.withTags(Map.of("tier", "web"))).start();
 		cluster.partition(cluster.member(1), cluster.member(2));

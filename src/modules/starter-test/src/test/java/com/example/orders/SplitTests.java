@@ -9,9 +9,11 @@ import io.membership.jobs.QuorumConfig;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.test.ClusterSimulation;
+import org.junit.jupiter.api.Tag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("ci")
 class SplitTests {
 
 	@ClusterSimulation(seeds = 20, members = 5)

@@ -4,6 +4,7 @@ import java.util.List;
 
 import io.membership.test.MembershipTest;
 import io.membership.test.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -15,6 +16,7 @@ import static org.awaitility.Awaitility.await;
 
 @MembershipTest(instances = 2,
 		properties = { "spring.application.name=shop", "membership.remote-events.caches=prices" })
+@Tag("ci")
 class ThreeInstancesTests {
 
 	@Autowired

@@ -101,6 +101,7 @@ class InstancesTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aCrashSendsNothingAndInterruptsTasksAndARestartGivesANewContext() {
 		Reports before = instance(1).getBean(Reports.class);
 		CountDownLatch started = new CountDownLatch(1);

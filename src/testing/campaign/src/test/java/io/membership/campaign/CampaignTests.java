@@ -76,6 +76,7 @@ class CampaignTests {
 
 	@Test
 	@DisabledIfSystemProperty(named = "campaign.seed", matches = ".+")
+	@Tag("ci")
 	void aSmallClusterRecoversFromAPartition() {
 		Campaign campaign = new Campaign(FAILED_SEEDS);
 

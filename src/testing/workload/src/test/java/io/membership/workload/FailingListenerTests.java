@@ -19,6 +19,7 @@ import io.membership.spring.event.MemberUpdatedEvent;
 import io.membership.testing.ExpectedError;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.TestApplications;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** An error tracker sees the exceptions of application code that no caller receives. */
 @ExpectedError({ "A listener of", "The listener of", "FailingListeners." })
+@Tag("ci")
 class FailingListenerTests {
 
 	@RegisterExtension

@@ -8,6 +8,7 @@ import io.membership.jobs.OnOwner;
 import io.membership.jobs.internal.JobsRuntime;
 import io.membership.testing.ExpectedError;
 import io.membership.testing.TestApplications;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,6 +27,7 @@ import static io.membership.testing.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A job in a bean that Spring Cloud's refresh destroys. */
+@Tag("ci")
 class RefreshedJobTests {
 
 	@RegisterExtension

@@ -5,6 +5,7 @@ import java.util.Map;
 import io.membership.channel.ReplicatedMap;
 import io.membership.channel.ReplicatedMaps;
 import io.membership.testing.TestApplications;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -17,6 +18,7 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A replicated map in a bean that Spring Cloud's refresh destroys. */
+@Tag("ci")
 class RefreshedMapTests {
 
 	@RegisterExtension

@@ -10,6 +10,7 @@ import io.membership.spring.autoconfigure.MemberlistConfigCustomizer;
 import io.membership.spring.internal.lifecycle.MembershipJoinException;
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import io.membership.testing.Verifies;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ class RefusalCheckTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "membership.cluster-name=shop", "membership.remote-events.enabled=false",
 			"membership.wait-for-join=0s" })
+	@Tag("ci")
 	void itStartsIfItIsAdmittedOrHasOptedOut(String setting) {
 		this.runner.run((old) -> joining(old).withPropertyValues("membership.cluster-name=shpo", setting)
 			.run((context) -> assertThat(context).hasNotFailed()));

@@ -83,6 +83,7 @@ class HttpClientLifecycleTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void closingTheContextEndsTheClientsWhileRequestsAreInFlight() {
 		this.responding = false;
 		try (RecordedLog log = new RecordedLog(BackendSync.class.getName())) {

@@ -63,6 +63,7 @@ class ServiceDiscoveryTests {
 				"spring.jmx.enabled=false");
 
 	@Test
+	@Tag("ci")
 	void anApplicationFindsCallsAndLosesAnotherByItsName() {
 		ConfigurableApplicationContext shop = start("shop");
 		ConfigurableApplicationContext stock = start("stock", "management.server.port=0",

@@ -12,6 +12,7 @@ import io.membership.discovery.autoconfigure.MembershipServicesAutoConfiguration
 import io.membership.spring.autoconfigure.MembershipAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("ci")
 class StructuredLoggingTests {
 
 	@BeforeEach

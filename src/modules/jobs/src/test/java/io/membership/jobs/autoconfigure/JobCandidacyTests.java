@@ -41,6 +41,7 @@ class JobCandidacyTests {
 		.withProperties("membership.profile=local", "work=cleanup", "spring.jmx.enabled=false");
 
 	@Test
+	@Tag("ci")
 	void twoApplicationsWithTheSameKeyEachRunTheirJob() {
 		ConfigurableApplicationContext orders = start("one", "spring.application.name=orders");
 		ConfigurableApplicationContext billing = start("two", "spring.application.name=billing");
@@ -62,6 +63,7 @@ class JobCandidacyTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void ownersAreInstancesOfTheSameApplicationUnlessTagsSelectOthers() {
 		ConfigurableApplicationContext orders = start("one", "spring.application.name=orders",
 				"membership.tags.role=any");

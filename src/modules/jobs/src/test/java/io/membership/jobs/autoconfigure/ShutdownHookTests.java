@@ -109,6 +109,7 @@ class ShutdownHookTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void withMemberlistsProtocolAListenerRunsBeforeTheLeave() {
 		ConfigurableApplicationContext self = TestApplications.of(Hooks.class, Plain.class)
 			.start("self", "membership.protocol=memberlist");

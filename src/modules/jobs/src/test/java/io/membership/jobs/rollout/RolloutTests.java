@@ -72,11 +72,13 @@ class RolloutTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "MAP", "MAP_WITHOUT_SERF" })
+	@Tag("ci")
 	void aRolloutKeepsEveryWriteOfAMap(Kind kind) {
 		new Rollout(kind.ordinal(), List.of(kind)).play();
 	}
 
 	@Test
+	@Tag("ci")
 	void aSeedReplaysExactly() {
 		assertThat(new Rollout(3, ALL_KINDS).play()).isEqualTo(new Rollout(3, ALL_KINDS).play());
 	}

@@ -19,6 +19,7 @@ import io.membership.testing.JavaCommand;
 import io.membership.testing.RecordedLog;
 import io.membership.testing.TestApplications;
 import io.membership.testing.Verifies;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ class EventHandlersIntegrationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMethodInAChildContextKeepsItsQueryUntilThatContextCloses() {
 		start("query", "print script");
 		try (ConfigurableApplicationContext child = TestApplications.of(Child.class)
@@ -71,6 +73,7 @@ class EventHandlersIntegrationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aSlowScriptDelaysNoListenerMethodOrUnhandledQuery() {
 		startBusyScript("user,query:price");
 		publish("second");
@@ -81,6 +84,7 @@ class EventHandlersIntegrationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	@Verifies("security-bounded-queues")
 	void onlyMatchingEventsAreQueuedAndTheirLossIsLogged() {
 		startBusyScript("user:first,user:wanted");
@@ -100,6 +104,7 @@ class EventHandlersIntegrationTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aQueryThatExpiresBehindASlowScriptStillRunsItsScript() throws IOException {
 		startBusyScript("user,query");
 		await("the timeout").until(this.cluster.ask("self", "late")

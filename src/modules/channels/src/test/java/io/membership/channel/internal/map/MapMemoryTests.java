@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import io.membership.channel.ReplicatedMap;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.testing.Verifies;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -223,6 +224,7 @@ class MapMemoryTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void copiesConvergeAfterConcurrentImportsAndANewcomerStarts() {
 		// The smallest limit leaves no room to receive a full page.
 		int scale = 3;

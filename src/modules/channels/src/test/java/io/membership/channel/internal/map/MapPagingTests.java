@@ -23,6 +23,7 @@ import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.internal.spi.PayloadConverter;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,6 +65,7 @@ class MapPagingTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aRestartedMemberHasAllNewValuesWhenItsCatchUpEndsUnderSteadyWrites() throws Exception {
 		Node source = new Node("source", null, MEMORY).fetch();
 		source.fill(KEYS, "a");
@@ -77,6 +79,7 @@ class MapPagingTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aPartitionIsRepairedUnderSteadyWrites() {
 		Node oldest = new Node("oldest", null, MEMORY).fetch();
 		oldest.fill(KEYS, "a");
@@ -91,6 +94,7 @@ class MapPagingTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aHandoverEndsUnderSteadyWrites() {
 		Node leaver = new Node("leaver", null, MEMORY).fetch();
 		leaver.fill(KEYS, "a");
@@ -105,6 +109,7 @@ class MapPagingTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 190, 300 })
+	@Tag("ci")
 	void aNewcomerWithoutRoomIsRefusedImmediatelyAndDoesNotCountAsCaughtUp(int entries) {
 		Node source = new Node("source", null, MEMORY).fetch();
 		source.fill(keys(entries), "a");
@@ -122,6 +127,7 @@ class MapPagingTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 190, 300 })
+	@Tag("ci")
 	void aMemberWithoutRoomDoesNotConfirmAHandover(int entries) {
 		Node leaver = new Node("leaver", null, MEMORY).fetch();
 		new Node("small", leaver, 16 << 20).fetch();

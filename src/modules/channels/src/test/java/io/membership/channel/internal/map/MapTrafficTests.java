@@ -9,11 +9,13 @@ import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.spring.internal.spi.PayloadConverter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What the writes to a map cost in a cluster of several applications. */
+@Tag("ci")
 class MapTrafficTests {
 
 	private static final int HOLDERS = 3;

@@ -29,6 +29,7 @@ import io.membership.simulation.internal.InternalSimulation;
 import io.membership.spring.PayloadCodec;
 import io.membership.spring.internal.spi.PayloadConverter;
 import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -202,6 +203,7 @@ class HoldersTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("ci")
 	void aNewcomerDoesNotTakeAnIncompleteCopyForTheMap(boolean completeCopyExists) {
 		Node small = new Node("small", "orders", this.writer, SMALL_HEAP).fetch();
 		overfill(small);
@@ -218,6 +220,7 @@ class HoldersTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("ci")
 	void incompleteCopiesDoNotCompleteEachOtherWhileACompleteOneExists(boolean cutOff) {
 		Node small = new Node("small", "orders", this.writer, SMALL_HEAP).fetch();
 		Node twin = new Node("twin", "orders", this.writer, SMALL_HEAP).fetch();

@@ -100,6 +100,7 @@ class StateChannelTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aChangeAboveTheLimitOfATopicIsDeferredToAnExchange() {
 		form(4);
 		String large = "x".repeat(2_000_000);
@@ -531,6 +532,7 @@ class StateChannelTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aStateOnTheEventLoopCanCloseItsChannelWhenAMemberChanges() {
 		form(1);
 		Node first = this.nodes.get(0);

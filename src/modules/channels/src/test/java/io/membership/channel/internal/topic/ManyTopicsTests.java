@@ -19,6 +19,7 @@ import io.membership.internal.spi.MemoryBudget;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import io.membership.testing.RecordedLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +40,7 @@ class ManyTopicsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "20, 50000, 1.3", "256, 1000, 1.6", "256, 50000, 2.2", "256, 1000000, 2.3" })
+	@Tag("ci")
 	void statesShareOneLimitWhileAReceiverIsPaused(int count, int size, double limits) {
 		start(2);
 		List<Endpoint> maps = openStates(1, count);

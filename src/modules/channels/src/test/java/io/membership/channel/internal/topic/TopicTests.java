@@ -196,9 +196,21 @@ class TopicTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "3, 300", "10, 300", "30, 300", "3, 2000", "10, 2000", "30, 2000" })
+	@ValueSource(ints = { 300, 2000 })
 	@Verifies({ "faults-remote-event", "faults-state" })
-	void theReceiversCompleteTheLastMessagesOfASenderThatGoesSilent(int members, int size) {
+	void theReceiversCompleteTheLastMessagesOfASenderThatGoesSilent(int size) {
+		assertThatTheReceiversCompleteTheLastMessages(3, size);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10, 300", "30, 300", "10, 2000", "30, 2000" })
+	@Tag("ci")
+	@Verifies({ "faults-remote-event", "faults-state" })
+	void manyReceiversCompleteTheLastMessagesOfASenderThatGoesSilent(int members, int size) {
+		assertThatTheReceiversCompleteTheLastMessages(members, size);
+	}
+
+	private void assertThatTheReceiversCompleteTheLastMessages(int members, int size) {
 		for (long seed = 1; seed <= 5; seed++) {
 			start(members, seed, 0);
 			Endpoint sender = get(0);
@@ -361,6 +373,7 @@ class TopicTests {
 	}
 
 	@Test
+	@Tag("ci")
 	@Verifies("security-replays")
 	void replayedPacketsCauseNoDeliveryAndAtMostOnePacketEach() {
 		start(3, 1, 0);

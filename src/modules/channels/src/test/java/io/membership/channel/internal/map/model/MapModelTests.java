@@ -3,6 +3,7 @@ package io.membership.channel.internal.map.model;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,9 +19,15 @@ class MapModelTests {
 		return LongStream.range(start, start + Long.getLong("map.seeds", 200));
 	}
 
+	@Test
+	void theMapAgreesWithTheModel() {
+		new Scenario(1).play();
+	}
+
+	@Tag("ci")
 	@ParameterizedTest(name = "seed {0}")
-	@ValueSource(longs = { 1, 2, 3 })
-	void theMapAgreesWithTheModel(long seed) {
+	@ValueSource(longs = { 2, 3 })
+	void theMapAgreesWithTheModelForOtherSeeds(long seed) {
 		new Scenario(seed).play();
 	}
 

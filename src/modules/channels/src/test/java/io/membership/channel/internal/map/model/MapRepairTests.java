@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 
 import io.membership.channel.ReplicatedState;
 import io.membership.simulation.cluster.SimulatedCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,6 +33,7 @@ class MapRepairTests {
 	private final Replica<String> first = start();
 
 	@Test
+	@Tag("ci")
 	void healingSeventyChangesAmongThirtyThousandEntriesTakesLessThan500Kilobytes() {
 		write(this.first, 0, 30_000, 50);
 		Replica<String> second = start();
@@ -59,6 +61,7 @@ class MapRepairTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void bothSidesOfAPartitionRepairSeveralPages() {
 		write(this.first, 0, 2 * LARGE_COUNT, 10);
 		Replica<String> second = start();
@@ -81,6 +84,7 @@ class MapRepairTests {
 	}
 
 	@Test
+	@Tag("ci")
 	void aMemberThatIsSeveralPagesBehindStillHandsOverItsOwnWrites() {
 		write(this.first, 0, LARGE_COUNT, LARGE_VALUE_BYTES);
 		Replica<String> second = start();
