@@ -125,26 +125,14 @@ public interface InternalMemberlist extends Memberlist, InternalMembership {
 		return metrics().count(MemberlistMetrics.Counter.REFUTATIONS);
 	}
 
-	/** Returns the pauses of this member so far. */
-	default Stalls stalls() {
-		MemberlistMetrics metrics = metrics();
-		return new Stalls(metrics.count(MemberlistMetrics.Counter.STALLS), metrics.lastStallNanos(),
-				metrics.totalStallNanos());
+	/** Returns the total length of this member's pauses so far. */
+	default long totalStallNanos() {
+		return metrics().totalStallNanos();
 	}
 
 	/** Counts an update of the service catalog that was dropped as invalid. */
 	default void recordInvalidCatalogUpdate() {
 		metrics().increment(GossipDrop.CATALOG_UPDATE_INVALID);
-	}
-
-	/**
-	 * The pauses of a member.
-	 *
-	 * @param count their number
-	 * @param lastNanos the length of the latest
-	 * @param totalNanos the length of all
-	 */
-	record Stalls(long count, long lastNanos, long totalNanos) {
 	}
 
 }

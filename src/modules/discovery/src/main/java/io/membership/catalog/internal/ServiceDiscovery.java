@@ -125,7 +125,7 @@ public final class ServiceDiscovery implements AutoCloseable {
 		CheckProbe probe = (this.checkProbe != null) ? this.checkProbe : new SocketCheckProbe(
 				runtime.blockingExecutor(), (delay, task) -> runtime.schedule(delay.toNanos(), task));
 		CheckScheduler checks = new CheckScheduler(local, runtime, probe,
-				() -> this.cluster.memberlist().stalls().totalNanos());
+				() -> this.cluster.memberlist().totalStallNanos());
 		// Queue this before opening the channel, so that the replica has its epoch when
 		// the channel first calls it.
 		runtime.execute(() -> {
