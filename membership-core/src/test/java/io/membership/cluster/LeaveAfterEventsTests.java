@@ -1,6 +1,7 @@
 package io.membership.cluster;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -73,6 +74,23 @@ class LeaveAfterEventsTests extends ClusterScenario {
 		this.world.heal();
 		finish(left);
 		assertAllHave(sent);
+	}
+
+	/** The first leave shrinks the cluster to nine, while both events are gossiped. */
+	@Test
+	void aBriefOutageLosesNoEventOfMembersThatLeaveTogether() {
+		form(10);
+		this.world.partition(node(0), node(1));
+		List<String> sent = new ArrayList<>();
+		for (SimulatedMember member : this.nodes.subList(0, 2)) {
+			sent.addAll(burst(member, 1));
+			member.cluster().leave().thenRun(member.cluster()::shutdown);
+		}
+		this.world.advance(OUTAGE);
+		this.world.heal();
+		run(5);
+		assertThat(this.nodes.subList(2, 10))
+			.allSatisfy((other) -> assertThat(other.userEvents()).containsExactlyInAnyOrderElementsOf(sent));
 	}
 
 	@Test

@@ -28,6 +28,14 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 	/** Read for every packet, so it is kept outside the lock. */
 	private volatile int size;
 
+	private final boolean oldestFirst;
+
+	/**
+	 * The cluster size at the latest addition to a queue that is ordered by age, as that
+	 * of user events is. A leave right behind an event must not cut its gossip short.
+	 */
+	private volatile int minClusterSize;
+
 	public DefaultTransmitLimitedQueue(IntSupplier clusterSize, int retransmitMultiplier, int capacity) {
 		this(clusterSize, retransmitMultiplier, () -> capacity, Long.MAX_VALUE, Runnable::run);
 		if (retransmitMultiplier < 1 || capacity < 1) {
@@ -48,6 +56,7 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 		this.retransmitMultiplier = retransmitMultiplier;
 		this.capacity = capacity;
 		this.callbackExecutor = callbackExecutor;
+		this.oldestFirst = oldestFirst;
 		this.tiers = new Guarded<>(new BroadcastTiers(oldestFirst, maxBytes));
 	}
 
@@ -114,7 +123,8 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 	 * counts} is set.
 	 */
 	public List<byte[]> take(int overhead, int limit, boolean counts) {
-		int transmits = counts ? Formulas.retransmitLimit(this.retransmitMultiplier, this.clusterSize.getAsInt())
+		int members = Math.max(this.minClusterSize, this.clusterSize.getAsInt());
+		int transmits = counts ? Formulas.retransmitLimit(this.retransmitMultiplier, members)
 				: BroadcastTiers.UNCOUNTED_TRANSMISSION;
 		return modifyAndRunCallbacks((queued) -> queued.take(overhead, limit, transmits));
 	}
@@ -181,6 +191,7 @@ public final class DefaultTransmitLimitedQueue implements TransmitLimitedQueue {
 
 	/** Queues an item, which replaces one of the same name. */
 	public void add(QueuedBroadcast item) {
+		this.minClusterSize = this.oldestFirst ? this.clusterSize.getAsInt() : 0;
 		int max = this.capacity.getAsInt();
 		modifyAndRunCallbacks((queued) -> {
 			queued.add(item, max);
