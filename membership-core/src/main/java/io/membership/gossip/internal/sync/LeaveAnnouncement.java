@@ -1,12 +1,12 @@
 package io.membership.gossip.internal.sync;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.membership.gossip.internal.context.NodeContext;
 import io.membership.gossip.internal.state.LocalMember;
 import io.membership.gossip.internal.table.MemberTable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Announces, once, that this member is leaving, and waits until its gossip has ended.
@@ -27,12 +27,10 @@ public final class LeaveAnnouncement {
 
 	private final MemberTable table;
 
-	/** Callbacks to run once the other members have been notified. */
-	private final List<Runnable> completionCallbacks = new ArrayList<>();
+	/** Completes when the other members have been notified. */
+	private final CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
 
 	private boolean started;
-
-	private boolean done;
 
 	public LeaveAnnouncement(NodeContext context, OpenJoins openJoins, LocalMember self, MemberTable table) {
 		this.context = context;
@@ -52,11 +50,7 @@ public final class LeaveAnnouncement {
 	 * notified
 	 */
 	public void announce(Consumer<Runnable> before, long limitNanos, Runnable then) {
-		if (this.done) {
-			then.run();
-			return;
-		}
-		this.completionCallbacks.add(then);
+		this.done.thenRun(then);
 		if (!this.started) {
 			this.started = true;
 			long step = limitNanos / STEP_COUNT;
@@ -68,7 +62,7 @@ public final class LeaveAnnouncement {
 	}
 
 	private void broadcastLeave() {
-		this.self.leave(this::completeAnnouncement);
+		this.self.leave(() -> this.done.complete(null));
 		finishWhenAlone();
 	}
 
@@ -78,19 +72,12 @@ public final class LeaveAnnouncement {
 	 */
 	private void finishWhenAlone() {
 		if (this.table.othersCount() == 0) {
-			completeAnnouncement();
+			this.done.complete(null);
 		}
-		else if (!this.done) {
+		else if (!this.done.isDone()) {
 			this.context.pauseDetector()
 				.schedule(this.context.config().gossip().interval().toNanos(), this::finishWhenAlone);
 		}
-	}
-
-	private void completeAnnouncement() {
-		this.done = true;
-		List<Runnable> callbacks = List.copyOf(this.completionCallbacks);
-		this.completionCallbacks.clear();
-		callbacks.forEach(Runnable::run);
 	}
 
 	/** Runs a step, then the next one when the first completes or times out. */
