@@ -120,9 +120,8 @@ public final class DocumentExamples {
 		 * @return {@code false} if the starter is sufficient
 		 */
 		public boolean requiresOptionalModule() {
-			// The classes of the sharding guide use each other.
-			return OPTIONAL_MODULE_IMPORT.matcher(this.source).find() || getName().startsWith("/sharding.md/")
-					|| requiresSpringCloud() || requiresSpringSecurity();
+			return OPTIONAL_MODULE_IMPORT.matcher(this.source).find() || requiresSpringCloud()
+					|| requiresSpringSecurity();
 		}
 
 		/**
