@@ -46,9 +46,14 @@ final class ExampleApplication implements AutoCloseable {
 	private final URLClassLoader loader;
 
 	ExampleApplication(Path folder, String... examples) throws IOException {
+		this(folder, "", List.of(examples));
+	}
+
+	/** Also compiles the classes that the examples leave to the reader. */
+	ExampleApplication(Path folder, String readersSource, List<String> examples) throws IOException {
 		this.folder = folder;
 		List<String> arguments = new ArrayList<>(List.of("-proc:none", "-parameters", "-d", folder.toString(),
-				"-classpath", classPath(), write("Application", MAIN_SOURCE)));
+				"-classpath", classPath(), write("Application", MAIN_SOURCE), write("Readers", readersSource)));
 		for (Example example : DocumentExamples.all()) {
 			for (String name : examples) {
 				if (example.getName().endsWith("/" + name + ".java")) {
