@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import io.membership.ClusterMember;
 import io.membership.MemberChange;
@@ -27,6 +29,8 @@ class MemberTransitionsTests {
 
 	private static final Set<Condition> COALESCING = Set.of(Condition.SERF, Condition.COALESCING);
 
+	private static final Pattern EVENT_CLASS = Pattern.compile("`Member(\\w+)Event`");
+
 	private static final ClusterMember ALIVE = ClusterMember.of("a", Map.of());
 
 	private static final ClusterMember FAILED = ALIVE.withStatus(MemberStatus.FAILED);
@@ -42,6 +46,7 @@ class MemberTransitionsTests {
 			.dropWhile((line) -> !line.startsWith("| ---"))
 			.skip(1)
 			.takeWhile((line) -> line.startsWith("|"))
+			.map((line) -> EVENT_CLASS.matcher(line).replaceAll((name) -> name.group(1).toLowerCase(Locale.ROOT)))
 			.map((line) -> List.of(line.substring(1, line.lastIndexOf('|')).split("\\|", -1)))
 			.toList();
 		assertThat(MemberTransitions.parse(rows.stream())).containsExactlyInAnyOrderElementsOf(MemberTransitions.TABLE);
