@@ -25,13 +25,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * suits nearly every cluster.
  * @param reconnectTimeout Time after which a failed member is reaped. Defaults to 5m on
  * Kubernetes and other cloud platforms, where members come back under new names. Requires
- * Serf's protocol, like the following properties of this group.
+ * Serf's protocol.
  * @param tombstoneTimeout Time after which a member that left is reaped. Defaults to 5m
  * on Kubernetes and other cloud platforms, where members come back under new names.
+ * Requires Serf's protocol.
  * @param nameConflictResolution Whether the member asks the cluster which node is the
  * real one when another node uses its name. The member that loses the vote withdraws from
- * the cluster until the other node is gone. Set it to false if it should only report the
- * conflict.
+ * the cluster until the other node is gone. If false, it only reports the conflict.
+ * Requires Serf's protocol.
  */
 public record MembersProperties(@DefaultValue("65536") int max, @Nullable Duration deadNodeReclaimTime,
 		@DefaultValue("10m") Duration deadMemberRetention, @DefaultValue("24h") Duration reconnectTimeout,

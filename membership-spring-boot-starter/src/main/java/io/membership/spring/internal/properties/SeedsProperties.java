@@ -74,9 +74,9 @@ public record SeedsProperties(@DefaultValue List<String> dns, @DefaultValue List
 	 * as it runs. Without it, a member that starts first stays alone, and a partition
 	 * that lasts longer than gossip.to-the-dead-time may never heal.
 	 * @param initialDelay Delay after the first join that reached no member. It doubles
-	 * once; after 30 seconds, when other members have had the time to start, it doubles
-	 * up to max-delay, with jitter. Lower it to join sooner when all members start at the
-	 * same time; each attempt costs DNS lookups and connections.
+	 * only once in the first 30 seconds, and then up to max-delay, with jitter. Lower it
+	 * to join sooner when all members start at the same time; each attempt costs DNS
+	 * lookups and connections.
 	 * @param maxDelay Maximum delay between attempts while no member has been reached.
 	 * Lower it to join sooner after a long outage of the seeds; raise it to reduce the
 	 * load on DNS.

@@ -28,8 +28,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * long-lived ones for packets and failure detection. Additional connections are refused.
  * Raise it for very large clusters in which many members join concurrently; each
  * connection takes a socket and buffers.
- * @param maxInboundStreamsPerAddress Same limit for the connections from one address.
- * Raise it if many members share an address, as behind NAT.
+ * @param maxInboundStreamsPerAddress Maximum number of inbound TCP connections from one
+ * address. Raise it if many members share an address, as behind NAT.
  * @param packets Protocol that carries packets, the same in the whole cluster. Defaults
  * to udp, or to tcp with an SSL bundle, which cannot protect UDP. Choose tcp where the
  * network or a service mesh blocks UDP. Packets then travel on TCP connections that stay

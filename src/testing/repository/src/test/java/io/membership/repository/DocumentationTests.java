@@ -79,8 +79,8 @@ class DocumentationTests {
 		StringBuilder text = new StringBuilder(GENERATED).append("# Properties\n\n")
 			.append("You can also set any property as an environment variable: use uppercase, replace dots with "
 					+ "underscores and omit dashes (`MEMBERSHIP_SEEDS_RETRY_MAXDELAY`).\nWhere three defaults are listed, they are for the "
-					+ "lan / wan / local profiles. A list is comma-separated. A duration needs a unit, such as `10s`.\n\n"
-					+ "A [misspelled key](member-configuration.md#property-values) stops the startup, and so does a feature whose "
+					+ "lan / wan / local profiles. A list is comma-separated. Write durations with a unit (`10s`).\n\n"
+					+ "A [misspelled key](member-configuration.md#property-values) fails the startup, as does a feature whose "
 					+ "module is missing.\n\n"
 					+ "The [common properties](#common-properties) that need no optional module are [stable](artifacts.md#api-stability), "
 					+ "as are the security settings: `encryption.*`, `ssl.*`, and `transport.cidrs-allowed`. "
