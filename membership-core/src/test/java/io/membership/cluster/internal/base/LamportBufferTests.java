@@ -167,6 +167,7 @@ class LamportBufferTests {
 	}
 
 	@Test
+	@Verifies("bound-recent-messages")
 	void theEarliestTimesAreEvictedForALaterOneWhenTheByteBudgetIsExhausted() {
 		offer(5, "early");
 		int eighth = (int) LamportBuffer.MAX_BYTES / 8;
@@ -181,7 +182,7 @@ class LamportBufferTests {
 	}
 
 	@Test
-	@Verifies("bound-listeners")
+	@Verifies({ "bound-listeners", "bound-recent-messages" })
 	void theEntriesStayWithinTheirShareOfASmallMemoryBudget() {
 		MemoryBudget.Share memory = new MemoryBudget(100_000).share(MemoryBudget.Use.EVENTS);
 		LamportBuffer<String, String> small = new LamportBuffer<>(this.clock, 8, String::length, memory);
