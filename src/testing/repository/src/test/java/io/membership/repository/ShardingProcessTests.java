@@ -55,7 +55,7 @@ class ShardingProcessTests {
 	@AutoClose
 	private static ExampleApplication example;
 
-	@AutoClose("shutdownNow")
+	@AutoClose
 	private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
 	private final List<ApplicationProcess> started = new ArrayList<>();
@@ -222,7 +222,7 @@ class ShardingProcessTests {
 			instance.process().signal("-CONT");
 		}
 		this.serving.add(instance);
-		eventually(() -> assertThat(instance.log()).contains("has a quorum again"));
+		eventually(() -> assertThat(instance.log()).contains("own keys again"));
 	}
 
 	/** Also waits until each instance has its share, so that no move is pending. */
