@@ -214,6 +214,9 @@ class ShardingProcessTests {
 
 	private void pause(ApplicationProcess instance) throws InterruptedException {
 		this.serving.remove(instance);
+		// Let its own requests finish, to measure only those that ask it as the owner
+		int answered = this.answers.get();
+		eventually(() -> assertThat(this.answers).hasValueGreaterThan(answered + 100));
 		instance.process().signal("-STOP");
 		try {
 			Thread.sleep(Duration.ofSeconds(12));

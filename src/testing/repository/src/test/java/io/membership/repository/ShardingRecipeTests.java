@@ -48,8 +48,6 @@ class ShardingRecipeTests {
 
 	private static final int LIMIT = 100;
 
-	private static final Map<String, String> LIMITERS = Map.of("rate-limiter", "ready");
-
 	@AutoClose
 	private static ExampleApplication example;
 
@@ -156,7 +154,7 @@ class ShardingRecipeTests {
 	}
 
 	private static List<String> ownersOf(ApplicationContext context, String client, int count) {
-		Owners owners = context.getBean(Owners.class).withTags(LIMITERS);
+		Owners owners = (Owners) ReflectionTestUtils.getField(context.getBean("rateLimiter"), "owners");
 		return owners.owners(client, count).stream().map(ClusterMember::name).toList();
 	}
 
