@@ -9,6 +9,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,7 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs the examples of the sharding guide in real processes, under steady requests. Each
- * step prints its measurements.
+ * step appends its measurements to a file in {@code target/sharding}.
  */
 class ShardingProcessTests {
 
@@ -148,8 +149,10 @@ class ShardingProcessTests {
 		assertThat(this.answers).hasPositiveValue();
 		assertThat(this.started).allSatisfy((instance) -> assertThat(instance.errors()).isEmpty());
 		History history = replay(begin);
-		System.out.printf("%s: overlap %d ms, gap %d to %d ms, %s answers, the slowest after %s ms%n", name,
+		String line = "%s: overlap %d ms, gap %d to %d ms, %s answers, the slowest after %s ms%n".formatted(name,
 				history.longestOverlap, history.shortestGap, history.longestGap, this.answers, this.slowestAnswer);
+		Files.writeString(this.logs.resolve("measurements.txt"), line, StandardOpenOption.CREATE,
+				StandardOpenOption.APPEND);
 	}
 
 	private void sendRequests() {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.io.DefaultResourceLoader;
@@ -24,6 +25,7 @@ import org.springframework.test.util.ReflectionTestUtils;
 
 import static io.membership.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /** Runs the shutdown hook of the guide to member events, as printed. */
 @Tag("ci")
@@ -79,6 +81,16 @@ class ShutdownHookExampleTests {
 		leaving.close();
 		assertThat(hooks).containsExactly(Thread.currentThread());
 		eventually(() -> assertThat(recorded(staying, "preloaded")).containsExactly("tea", "milk"));
+	}
+
+	@Test
+	void theHookDoesNotThrowIfTheMemberHasAlreadyStopped() {
+		this.applications.start("staying");
+		ConfigurableApplicationContext stopped = this.applications.start("stopped");
+		eventually(() -> assertThat(stopped.getBean(ClusterTemplate.class).members()).hasSize(2));
+		stopped.stop();
+		assertThatNoException().isThrownBy(() -> ReflectionTestUtils.invokeMethod(stopped.getBean("cacheWarmup"),
+				"onApplicationEvent", new ContextClosedEvent(stopped)));
 	}
 
 	@SuppressWarnings("unchecked")
