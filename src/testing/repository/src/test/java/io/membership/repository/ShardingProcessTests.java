@@ -107,7 +107,6 @@ class ShardingProcessTests {
 		step("rolling update", () -> {
 			for (ApplicationProcess old : List.copyOf(this.serving)) {
 				start(1);
-				awaitOnePollerForEachKey();
 				stop(List.of(old));
 			}
 		});

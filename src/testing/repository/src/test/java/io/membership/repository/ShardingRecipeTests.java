@@ -37,6 +37,7 @@ import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.util.ReflectionTestUtils;
 
 import static io.membership.testing.Eventually.eventually;
@@ -84,6 +85,17 @@ class ShardingRecipeTests {
 		context.close();
 		assertThat(devices.polled).isEmpty();
 		assertThat(stops.values()).hasSize(10).containsOnly(List.of(Thread.currentThread(), true));
+	}
+
+	@Test
+	void aLongJobOfTheApplicationDoesNotDelayThePolling() {
+		ConfigurableApplicationContext context = this.service.withSources(LongJob.class).start("only");
+		try {
+			eventually(() -> assertThat(context.getBean(Devices.class).polled).hasSize(20));
+		}
+		finally {
+			context.getBean(LongJob.class).end.complete(null);
+		}
 	}
 
 	@Test
@@ -183,6 +195,17 @@ class ShardingRecipeTests {
 
 	@ImportAutoConfiguration(MembershipAutoConfiguration.class)
 	static class NoHandler {
+
+	}
+
+	static class LongJob {
+
+		final CompletableFuture<Void> end = new CompletableFuture<>();
+
+		@Scheduled(initialDelay = 0)
+		void run() {
+			this.end.join();
+		}
 
 	}
 

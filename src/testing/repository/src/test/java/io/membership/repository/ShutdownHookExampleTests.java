@@ -57,7 +57,7 @@ class ShutdownHookExampleTests {
 	@RegisterExtension
 	private final TestApplications applications = TestApplications.of(example.type("Application"))
 		.withBuilder((builder) -> builder.resourceLoader(new DefaultResourceLoader(example.loader())))
-		.withProperties("spring.config.name=none", "membership.suspicion.multiplier=60", "membership.tags.tier=shop");
+		.withProperties("spring.config.name=none", "membership.suspicion.multiplier=60");
 
 	@BeforeAll
 	static void compile(@TempDir Path folder) throws IOException {
@@ -68,7 +68,8 @@ class ShutdownHookExampleTests {
 	void theHookCallsAnotherMemberAtShutdownButNotForAPauseOrAChildContext() {
 		ConfigurableApplicationContext staying = this.applications.start("staying");
 		ConfigurableApplicationContext leaving = this.applications.start("leaving");
-		eventually(() -> assertThat(leaving.getBean(ClusterTemplate.class).members(Map.of("tier", "shop"))).hasSize(2));
+		eventually(
+				() -> assertThat(leaving.getBean(ClusterTemplate.class).members(Map.of("shop", "ready"))).hasSize(2));
 		List<Object> hooks = recorded(leaving, "hooks");
 		leaving.pause();
 		leaving.restart();
