@@ -262,12 +262,15 @@ public final class JoinEvidence {
 		return this.sources.stream().anyMatch((source) -> source.lists(address));
 	}
 
-	/** Returns why an address turns this member away, the most significant first. */
+	/**
+	 * Returns why an address turns this member away, the most significant first. An
+	 * exchange that is still in progress is no refusal.
+	 */
 	Optional<Advice> refusal() {
 		return adviceOf((seen) -> seen.kind == Kind.OWN_APPLICATION_REFUSES && isSeed(seen.address))
 			.or(() -> adviceOf((seen) -> seen.kind.isRefusal() && isSeed(seen.address)))
 			.or(() -> adviceOf((seen) -> seen.kind.isRefusal()))
-			.or(() -> adviceOf((seen) -> seen.kind.hasConnected()));
+			.or(() -> adviceOf((seen) -> (seen.kind == Kind.SILENT) ? seen.error != null : seen.kind.hasConnected()));
 	}
 
 	/** Returns why a running member's state is missing. */

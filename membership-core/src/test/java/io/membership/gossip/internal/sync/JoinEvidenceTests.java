@@ -3,6 +3,7 @@ package io.membership.gossip.internal.sync;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -54,6 +55,19 @@ class JoinEvidenceTests {
 		assertThat(List.of(this.evidence.refusal().orElseThrow(), this.evidence.obstacle()))
 			.allSatisfy((advice) -> assertThat(advice.toString()).contains("127.0.0.1:7001", "reset", advised)
 				.doesNotContain(notAdvised));
+	}
+
+	/** The seed can admit this member through its own join in the meantime. */
+	@Test
+	void anExchangeIsNotReportedAsARefusalUntilItHasTimedOut() {
+		InetSocketAddress seed = new InetSocketAddress(InetAddress.getLoopbackAddress(), 7001);
+		this.evidence.onAttempt(seed, Joiner.ANY_NODE_NAME);
+		this.evidence.onConnected(seed);
+		assertThat(this.evidence.refusal()).isEmpty();
+		this.evidence.onFailed(seed, true, new SocketTimeoutException("timed out"));
+		assertThat(this.evidence.refusal()).isPresent();
+		this.evidence.onAnswered(seed);
+		assertThat(this.evidence.refusal()).isEmpty();
 	}
 
 	@Test
