@@ -97,6 +97,6 @@ mutant 'a verdict on another run is an outage' LocalOutagesTests#aLateVerdictOnA
 mutant 'a restarted seed reports the failure of its earlier run' LocalOutagesTests#aVerdictThatGreetsARestartedSeedIsNotReportedEvenIfItIsRepeatedLater \
   LocalOutages.java 'this.context.now() - this.firstPeerNanos >= this.suspicions.minTimeoutNanos()' 'true'
 mutant 'new tags hide an outage' LocalOutagesTests#eachIsolationOfAMemberThatChangesItsTagsIsReportedOnce \
-  StateMachine.java 'node.hasEverHadRunId()' 'false'
+  StateMachine.java '(alive.run() == 0 || alive.run() == node.presumedRunId())' 'false'
 mutant 'a member refutes the leave that it has sent ahead' LeaveAfterEventsTests#aMemberWhoseGossipTakesSecondsDoesNotReturnInTheMeantime \
   LocalMember.java '!this.leaving && this.reachability' 'this.reachability'

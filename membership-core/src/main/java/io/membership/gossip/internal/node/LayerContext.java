@@ -22,6 +22,7 @@ import io.membership.gossip.internal.table.NodeRecord;
 import io.membership.internal.spi.BacklogCounter;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.spi.MemoryBudget;
+import io.membership.internal.wire.MessageCodec;
 
 /** The parts of a member that its {@link ProtocolLayer} may use. */
 public final class LayerContext {
@@ -118,7 +119,7 @@ public final class LayerContext {
 	 * Sends each member a direct copy of the gossip-level leave, before {@link #leave}.
 	 */
 	public void sendLeaveAhead() {
-		this.parts.gossiper.sendDirectOnly(this.parts.self.beginLeave());
+		this.parts.gossiper.sendDirectOnly(MessageCodec.encode(this.parts.self.beginLeave()));
 	}
 
 	/**

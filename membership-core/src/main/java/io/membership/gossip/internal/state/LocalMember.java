@@ -150,13 +150,10 @@ public final class LocalMember {
 		}
 	}
 
-	/**
-	 * Stops refuting, which would supersede the leave.
-	 * @return the encoded leave message
-	 */
-	public byte[] beginLeave() {
+	/** Returns the leave message, and stops refuting, which would supersede it. */
+	public Message.Dead beginLeave() {
 		this.leaving = true;
-		return MessageCodec.encode(new Message.Dead(this.incarnation, this.context.name(), this.context.name()));
+		return new Message.Dead(this.incarnation, this.context.name(), this.context.name());
 	}
 
 	/**
@@ -164,13 +161,12 @@ public final class LocalMember {
 	 * @param sent called when that has been sent and gossiped
 	 */
 	public void leave(Runnable sent) {
-		this.leaving = true;
+		Message.Dead dead = beginLeave();
 		NodeRecord self = this.table.get(this.context.name());
 		if (self == null || !self.status().isPresent()) {
 			sent.run();
 			return;
 		}
-		Message.Dead dead = new Message.Dead(self.incarnation(), self.name, self.name);
 		this.updates.gossipAndSendDirect(MessageCodec.encode(dead), self.name, sent);
 		this.transitions.markFailedOrLeft(self, dead);
 	}

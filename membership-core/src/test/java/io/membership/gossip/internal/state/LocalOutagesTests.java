@@ -75,18 +75,19 @@ class LocalOutagesTests {
 
 	/** An alive message that a Serf agent has relayed has the run ID 0. */
 	@ParameterizedTest
-	@CsvSource({ "7,7,1", "7,0,1", "7,8,0", "0,0,0" })
-	void aRevivedMemberGetsTheVerdictUnlessItHasRestartedOrIsASerfAgent(long failedRun, long aliveRun, int verdicts) {
+	@CsvSource({ "3,new,7,1", "3,new,0,1", "4,old,7,1", "3,old,7,0", "3,new,8,0" })
+	void aRevivedMemberGetsTheVerdictUnlessItHasRefutedItOrRestarted(long incarnation, String tags, long run,
+			int verdicts) {
 		ScriptedPeer peer = scriptedPeer();
 		SimulatedMember member = this.cluster.member(1);
-		peer.tell(member, alive(peer, 2, failedRun));
+		peer.tell(member, alive(peer, 2, "old", 7));
 		peer.acks = false;
 		peer.acksOnStreams = false;
 		this.cluster.await("the peer fails", () -> member.statusOf(peer.name) == MemberStatus.FAILED,
 				Duration.ofMinutes(1));
 		run(5);
 		peer.heard.clear();
-		peer.tell(member, alive(peer, 3, aliveRun));
+		peer.tell(member, alive(peer, incarnation, tags, run));
 		this.cluster.advance(Duration.ofMillis(100));
 		assertThat(member.statusOf(peer.name)).isEqualTo(MemberStatus.ALIVE);
 		assertThat(peer.heard(Message.Dead.class)).hasSize(verdicts);
@@ -342,9 +343,10 @@ class LocalOutagesTests {
 		}
 	}
 
-	private static Message.Alive alive(ScriptedPeer peer, long incarnation, long run) {
+	private static Message.Alive alive(ScriptedPeer peer, long incarnation, String tags, long run) {
 		return new Message.Alive(incarnation, peer.name, peer.address.getAddress().getAddress(), peer.address.getPort(),
-				null, ScriptedPeer.VSN, (run != 0) ? Message.Alive.CAPABILITY_RECIPIENT_CHECK : 0, run);
+				tags.getBytes(StandardCharsets.UTF_8), ScriptedPeer.VSN,
+				(run != 0) ? Message.Alive.CAPABILITY_RECIPIENT_CHECK : 0, run);
 	}
 
 	/** Ends a process without the evidence of an exit. */
