@@ -75,7 +75,7 @@ class LocalOutagesTests {
 
 	/** An alive message that a Serf agent has relayed has the run ID 0. */
 	@ParameterizedTest
-	@CsvSource({ "3,new,7,1", "3,new,0,1", "4,old,7,1", "3,old,7,0", "3,new,8,0" })
+	@CsvSource({ "3,new,7,1", "3,new,0,1", "4,old,7,1", "3,old,7,0", "3,old,0,0", "3,new,8,0" })
 	void aRevivedMemberGetsTheVerdictUnlessItHasRefutedItOrRestarted(long incarnation, String tags, long run,
 			int verdicts) {
 		ScriptedPeer peer = scriptedPeer();
