@@ -227,14 +227,14 @@ class BlockingCallbackTests {
 
 	/**
 	 * Makes the calls on the event loop, so that none completes before it has its
-	 * callback. Only one leave or rotation can be in progress; further calls complete
-	 * immediately, and would block their caller.
+	 * callback. Only one announcement or rotation can be in progress; further calls
+	 * complete immediately, and would block their caller.
 	 */
 	private void blockCallbacks(String method, Call call) {
 		this.triedMethods.add(method);
 		CompletableFuture<Boolean> released = this.release;
 		AtomicInteger blocked = new AtomicInteger();
-		int expected = method.matches("Cluster.(announceL|l)eave|KeyManager.rotate") ? 1 : CALLBACKS;
+		int expected = method.matches("Cluster.announceLeave|KeyManager.rotate") ? 1 : CALLBACKS;
 		InternalCluster.of(this.cluster)
 			.runtime()
 			.execute(() -> Stream.generate(call::make)
