@@ -166,10 +166,12 @@ final class ConsoleStub implements AutoCloseable {
 		this.members = List.copyOf(all);
 		for (MemberDescriptor member : all) {
 			if (!before.contains(member)) {
-				this.history.add(
-						member.status().equals("suspect") ? "suspected"
-								: member.status().equals("failed") ? "failed" : "joined",
-						member.name(), null, member.address());
+				String kind = switch (member.status()) {
+					case "alive" -> "joined";
+					case "suspect" -> "suspected";
+					default -> member.status();
+				};
+				this.history.add(kind, member.name(), null, member.address());
 			}
 		}
 	}

@@ -103,7 +103,6 @@ class PageDetailTests extends BrowserTestSupport {
 	void theSearchFindsATagWhoseBlanksThePageShowsAsOne() {
 		this.stub.show(List.of(member("shop-1", "alive", Map.of("team", "a  b")),
 				member("shop-2", "alive", Map.of("team", "c\td")), member("shop-3", "left", Map.of("team", "c d"))));
-		this.stub.history.add("left", "shop-3", null, "10.20.0.3:7946");
 		open("#members");
 		this.page.awaitText(".members", "left");
 		assertThat(search("team=a b")).containsExactly("shop-1");
