@@ -20,6 +20,18 @@ mutant 'a pause counts toward the grace' ArrivalTests#aPauseOfTheMemberDoesNotUs
   Arrival.java 'paused > CHECK_INTERVAL.toNanos()' 'false'
 mutant 'a failed merge is an admission' JoinEvidenceTests#aMergeThatFailsProvesNothing \
   JoinEvidence.java 'Fact.ADMITTED, admitted)' 'Fact.ADMITTED, true)'
+mutant 'a namesake does not delay the start' NamesakeTests#onlyOneCloneStarts \
+  Verdict.java 'facts.contains(Fact.NAMESAKE)' 'false'
+mutant 'two searching namesakes wait for each other' NamesakeTests#onlyOneCloneStarts \
+  Namesakes.java 'order < 0' 'order != 0'
+mutant 'a member waits for itself' NamesakeTests#aMemberThatMeetsItselfThroughAnAliasDoesNotWait \
+  Namesakes.java 'order < 0' 'order <= 0'
+mutant 'an unreachable seed is a namesake' NamesakeTests#aMemberDoesNotMistakeAnUnreachableSeedForANamesake \
+  Namesakes.java ': order != 0;' ': true;'
+mutant 'a restarted namesake is still awaited' NamesakeTests#aCloneDoesNotWaitForOneThatHasRestartedAndNowWaitsForIt \
+  Namesakes.java $'\tforget(address);' ''
+mutant 'the wait for a namesake uses up the minute' NamesakeTests#aPausedInstanceIsAwaitedForAMinuteRegardlessOfTheWaitSoFar \
+  Arrival.java 'remaining.isPositive()' 'false'
 
 mutant 'the startup waits for no map' MapWaitTests#eachStepOfTheStartupWaitsForTheMaps \
   StateWait.java 'this.enabled = isEnabled(runtime);' 'this.enabled = false;'

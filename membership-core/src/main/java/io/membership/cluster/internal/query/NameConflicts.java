@@ -107,8 +107,9 @@ public final class NameConflicts {
 				return;
 			}
 			this.resolutionInProgress = false;
-			logger.info("The cluster still knows this member at {}, where no node answers to its name; this member "
-					+ "keeps the name", Addresses.format(other.address()));
+			logger.info(
+					"The cluster still knows this member at {}, where no node answers to its name, so no vote is held",
+					Addresses.format(other.address()));
 		});
 	}
 
@@ -157,7 +158,9 @@ public final class NameConflicts {
 			.log(lost
 					? "Name conflict lost to the node at {}; this member withdraws from the cluster "
 							+ "({} of {} votes for this member)"
-					: "This member keeps its name, which the node at {} still uses, too ({} of {} votes for this member)",
+					: (votes == 0)
+							? "The name conflict with the node at {} is undecided ({} of {} votes for this member)"
+							: "This member keeps its name, which the node at {} still uses, too ({} of {} votes for this member)",
 					Addresses.format(other), forThisMember, votes);
 		this.eventDispatcher
 			.dispatch(new SerfEvent.NameConflict(this.context.name(), other, votes, forThisMember, lost));

@@ -174,8 +174,9 @@ public final class NameClaims {
 		dispute.recordConflict(address, now);
 		if (dispute.conflictReportLimit.tryAcquire(now)) {
 			logger.atLevel(dispute.conflictWarningLimit.tryAcquire(now) ? Level.WARN : Level.DEBUG)
-				.log("Another node at {} claims the name of member {}; the known member is kept. Give each member a "
-						+ "unique membership.node-name", Addresses.format(address), node.describe());
+				.log("Another node at {} claims the name of member {}{}. Give each member a unique membership.node-name",
+						Addresses.format(address), node.describe(),
+						this.context.isSelf(node.name) ? "" : "; the known member is kept");
 			this.delegateDispatcher.reportConflict(node, alive, address);
 		}
 	}

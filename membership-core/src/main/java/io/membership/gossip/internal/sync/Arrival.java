@@ -168,33 +168,46 @@ public final class Arrival implements ArrivalSteps {
 	private void scheduleRoundOfGrace() {
 		if (this.context.config().seeds().retry().enabled()) {
 			long delay = this.context.config().seeds().retry().initialDelay().toNanos();
-			schedule(Duration.ofNanos(delay / 2 + this.context.runtime().random().nextLong(delay)), () -> {
-				if (isSearching() && this.roundPhase == Phase.GRACE) {
-					scheduleRoundOfGrace();
-					review();
-				}
-				if (isSearching() && this.roundPhase == Phase.GRACE) {
-					this.search.runRound(false);
-				}
-			});
+			schedule(Duration.ofNanos(delay / 2 + this.context.runtime().random().nextLong(delay)),
+					this::runRoundOfGrace);
+		}
+	}
+
+	private void runRoundOfGrace() {
+		if (isSearching() && this.roundPhase == Phase.GRACE) {
+			scheduleRoundOfGrace();
+			review();
+		}
+		if (isSearching() && this.roundPhase == Phase.GRACE) {
+			this.search.runRound(false);
 		}
 	}
 
 	private void onGraceEnded() {
 		this.roundPhase = Phase.LAST_ATTEMPT;
 		runLastAttempt();
-		schedule(WAIT_LOG_DELAY, () -> {
-			if (isSearching()) {
-				logger.info("This member is still looking for its cluster, for up to a minute. {}",
-						this.evidence.obstacle());
-			}
-		});
-		scheduleAfterRunningFor(ANSWER_TIMEOUT, () -> {
-			this.roundPhase = Phase.TIMEOUT;
-			if (isSearching()) {
-				apply(judge(Phase.TIMEOUT));
-			}
-		});
+		schedule(WAIT_LOG_DELAY, this::logWait);
+		scheduleAfterRunningFor(ANSWER_TIMEOUT, this::onAnswerTimeout);
+	}
+
+	private void logWait() {
+		if (isSearching() && !this.evidence.namesakes().isAnyRunning()) {
+			logger.info("This member is still looking for its cluster, for up to a minute. {}",
+					this.evidence.obstacle());
+		}
+	}
+
+	/** The wait for a namesake does not use up the time for the answers after it. */
+	private void onAnswerTimeout() {
+		Duration remaining = ANSWER_TIMEOUT.minus(this.evidence.namesakes().timeSinceLastHeard());
+		if (remaining.isPositive()) {
+			scheduleAfterRunningFor(remaining, this::onAnswerTimeout);
+			return;
+		}
+		this.roundPhase = Phase.TIMEOUT;
+		if (isSearching()) {
+			apply(judge(Phase.TIMEOUT));
+		}
 	}
 
 	private void runLastAttempt() {
@@ -211,8 +224,9 @@ public final class Arrival implements ArrivalSteps {
 
 	/** See {@link ArrivalListener#onStateArrived}. */
 	public void onStateArrived(Message.PushPull remote, boolean requested, CompletableFuture<Boolean> handled) {
-		boolean isEvidence = !this.state.isEstablished() && !remote.searching() && !remote.nodes().isEmpty()
-				&& (requested || readsOnlyWhatItSends());
+		boolean fromNamesake = !this.state.isEstablished() && this.evidence.namesakes().onState(remote);
+		boolean isEvidence = !this.state.isEstablished() && !fromNamesake && !remote.searching()
+				&& !remote.nodes().isEmpty() && (requested || readsOnlyWhatItSends());
 		this.merges.removeIf(CompletableFuture::isDone);
 		if (isEvidence || (remote.userState().length > 0 && this.joiner.mergesState())) {
 			this.merges.add(handled);

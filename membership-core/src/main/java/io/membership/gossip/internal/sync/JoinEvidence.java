@@ -54,6 +54,8 @@ public final class JoinEvidence {
 
 	private final MemberTable table;
 
+	private final Namesakes namesakes;
+
 	private final boolean offline;
 
 	private int openMerges;
@@ -63,8 +65,13 @@ public final class JoinEvidence {
 	public JoinEvidence(NodeContext context, MemberTable table, boolean mergesState, boolean offline) {
 		this.context = context;
 		this.table = table;
+		this.namesakes = new Namesakes(context, table);
 		this.offline = offline;
 		add(this.settled, Fact.MERGES_STATE, mergesState);
+	}
+
+	Namesakes namesakes() {
+		return this.namesakes;
 	}
 
 	SourceEvidence newSource() {
@@ -118,6 +125,7 @@ public final class JoinEvidence {
 		}
 		else if (Streams.isConnectionRefused(cause)) {
 			record(address, Kind.CLOSED_PORT, null);
+			this.namesakes.forget(address);
 		}
 		else if (connected && !is(address, Kind::isRefusal)) {
 			record(address, (cause instanceof SocketTimeoutException) ? Kind.SILENT : Kind.NO_STATE, advice);
@@ -172,6 +180,7 @@ public final class JoinEvidence {
 
 	Set<Fact> facts() {
 		Set<Fact> facts = EnumSet.copyOf(this.settled);
+		add(facts, Fact.NAMESAKE, this.namesakes.isAnyRunning());
 		add(facts, Fact.MERGING, this.openMerges > 0 && !facts.contains(Fact.NO_NETWORK)
 				&& (facts.contains(Fact.MERGES_STATE) || !facts.contains(Fact.ADMITTED)));
 		this.sources.forEach((source) -> source.addFactsTo(facts));

@@ -53,6 +53,9 @@ enum Verdict {
 	/** A fact that the {@link JoinEvidence} can show. */
 	enum Fact {
 
+		/** An earlier instance has this member's name, and no peer can vote on it. */
+		NAMESAKE,
+
 		/** The delegates have yet to handle the state of an established member. */
 		MERGING,
 
@@ -112,6 +115,9 @@ enum Verdict {
 	/** Returns the verdict of the first rule that applies. */
 	static Verdict of(Set<Fact> facts, Phase phase) {
 		boolean timeout = phase == Phase.TIMEOUT;
+		if (facts.contains(Fact.NAMESAKE)) {
+			return SEARCHING;
+		}
 		if (facts.contains(Fact.MERGING)) {
 			return timeout ? NOT_MERGED : FETCHING;
 		}

@@ -52,6 +52,9 @@ class VerdictTests {
 			NO_NETWORK SOURCE_ANSWERED SEED_ACCEPTS | SEARCHING SEARCHING SEARCHING NO_NETWORK
 			NO_NETWORK MEMBER_WITHOUT_STATE | SEARCHING SEARCHING FETCHING NO_NETWORK
 			NO_NETWORK ADMITTED ADMITTED_BY_OWN_APPLICATION | FOUND FOUND FOUND FOUND
+			# An earlier instance has its name
+			NAMESAKE SOURCE_ANSWERED SEED_ACCEPTS | SEARCHING SEARCHING SEARCHING SEARCHING
+			NAMESAKE ADMITTED ADMITTED_BY_OWN_APPLICATION | SEARCHING SEARCHING SEARCHING SEARCHING
 			# Nobody is there
 			SOURCE_ANSWERED | SEARCHING SEARCHING FIRST FIRST
 			SOURCE_ANSWERED SEED_ACCEPTS MERGES_STATE | SEARCHING SEARCHING FIRST FIRST
@@ -63,9 +66,10 @@ class VerdictTests {
 	}
 
 	@Test
-	void everySearchEndsWithTheMinute() {
-		assertThat(allCombinations().map((facts) -> Verdict.of(facts, Phase.TIMEOUT)).distinct())
-			.doesNotContain(Verdict.SEARCHING, Verdict.FETCHING);
+	void everySearchWithoutANamesakeEndsWithTheMinute() {
+		assertThat(allCombinations().filter((facts) -> !facts.contains(Fact.NAMESAKE))
+			.map((facts) -> Verdict.of(facts, Phase.TIMEOUT))
+			.distinct()).doesNotContain(Verdict.SEARCHING, Verdict.FETCHING);
 	}
 
 	@Test
