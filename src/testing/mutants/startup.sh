@@ -32,6 +32,8 @@ mutant 'a restarted namesake is still awaited' NamesakeTests#aCloneDoesNotWaitFo
   Namesakes.java $'\tforget(address);' ''
 mutant 'the wait for a namesake uses up the minute' NamesakeTests#aPausedInstanceIsAwaitedForAMinuteRegardlessOfTheWaitSoFar \
   Arrival.java 'remaining.isPositive()' 'false'
+mutant 'an advertised loopback address does not fail the start' AdvertisedLoopbackTests#twoHostsThatListEachOtherBothFail \
+  SeedListing.java 'remote.isPresent()' 'false'
 
 mutant 'the startup waits for no map' MapWaitTests#eachStepOfTheStartupWaitsForTheMaps \
   StateWait.java 'this.enabled = isEnabled(runtime);' 'this.enabled = false;'

@@ -28,7 +28,8 @@ public enum ArrivalState {
 
 	/**
 	 * No source of seeds has answered within a minute, or the state of a running member
-	 * did not arrive or was not merged in that time.
+	 * did not arrive or was not merged in that time, or no member has admitted this one,
+	 * which advertises loopback although its seeds need a network.
 	 */
 	FAILED;
 

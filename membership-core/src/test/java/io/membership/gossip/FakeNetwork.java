@@ -1,5 +1,6 @@
 package io.membership.gossip;
 
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -10,6 +11,9 @@ import java.util.Map;
 
 import io.membership.Addresses;
 import io.membership.internal.runtime.HostNetwork;
+import io.membership.internal.runtime.Transport;
+import io.membership.simulation.Simulation;
+import io.membership.simulation.internal.InternalSimulation;
 import org.jspecify.annotations.Nullable;
 
 /** A host with interfaces and routes at will. */
@@ -38,6 +42,16 @@ public final class FakeNetwork implements HostNetwork {
 
 	public FakeNetwork defaultRoute(String source) {
 		return route("192.0.2.1", source);
+	}
+
+	/** Makes this the network of each member that starts in a simulation from now on. */
+	public void installIn(Simulation simulation) {
+		InternalSimulation.of(simulation).decorateTransports((factory) -> (options) -> {
+			Transport transport = factory.bind(options);
+			return (Transport) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { Transport.class },
+					(proxy, method, arguments) -> method.getName().equals("hostNetwork") ? this
+							: method.invoke(transport, arguments));
+		});
 	}
 
 	@Override

@@ -1,7 +1,6 @@
 package io.membership.seeds;
 
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -19,7 +18,6 @@ import io.membership.gossip.Delegates;
 import io.membership.gossip.FakeNetwork;
 import io.membership.gossip.MemberlistConfig;
 import io.membership.gossip.Memberlists;
-import io.membership.internal.runtime.Transport;
 import io.membership.internal.runtime.dns.JndiDns;
 import io.membership.internal.runtime.dns.SearchDomains;
 import io.membership.internal.runtime.dns.SystemDns;
@@ -243,13 +241,7 @@ class FirstStartTests {
 	}
 
 	private void giveTheHostANetwork() {
-		FakeNetwork network = new FakeNetwork().link("eth0", 2, this.own.getHostString());
-		InternalSimulation.of(this.cluster.simulation()).decorateTransports((factory) -> (options) -> {
-			Transport transport = factory.bind(options);
-			return (Transport) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { Transport.class },
-					(proxy, method, arguments) -> method.getName().equals("hostNetwork") ? network
-							: method.invoke(transport, arguments));
-		});
+		new FakeNetwork().link("eth0", 2, this.own.getHostString()).installIn(this.cluster.simulation());
 	}
 
 	/** A simulated host has no network interfaces, so such a member is offline. */

@@ -311,7 +311,7 @@ public final class Arrival implements ArrivalSteps {
 					this.evidence.missingState(), "");
 			case NO_SEEDS -> combine("The seeds could not be looked up within a minute, so a cluster may be running.",
 					this.evidence.sourceFailure().orElseThrow(), "");
-			case NO_NETWORK -> Advice.NO_NETWORK;
+			case NO_NETWORK -> this.evidence.unreachability();
 			default -> new Advice("The cluster's state has arrived, but a delegate has not handled it within a minute.",
 					"Take a thread dump to see where the delegate is blocked.");
 		};

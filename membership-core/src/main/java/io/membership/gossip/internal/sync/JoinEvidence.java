@@ -296,7 +296,7 @@ public final class JoinEvidence {
 	Advice obstacle() {
 		Set<Fact> facts = facts();
 		if (facts.contains(Fact.NO_NETWORK)) {
-			return Advice.NO_NETWORK;
+			return unreachability();
 		}
 		if (facts.contains(Fact.MERGING)) {
 			return new Advice("The cluster's state has arrived, but a delegate has not handled it yet.",
@@ -305,6 +305,15 @@ public final class JoinEvidence {
 		return facts.contains(Fact.MEMBER_WITHOUT_STATE) ? missingState()
 				: sourceFailure().or(() -> adviceOf((seen) -> seen.kind == Kind.SILENT))
 					.orElse(new Advice("The seeds have only just been listed.", "They are being tried."));
+	}
+
+	/** Returns why other hosts cannot reach this member. */
+	Advice unreachability() {
+		return this.sources.stream()
+			.filter(SourceEvidence::isUnreachable)
+			.findFirst()
+			.map(SourceEvidence::failure)
+			.orElse(Advice.NO_NETWORK);
 	}
 
 	Optional<Advice> sourceFailure() {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -162,13 +163,24 @@ final class SeedListing {
 			skipNamesOfWorkingDomains();
 			return;
 		}
+		Optional<InetSocketAddress> remote = this.others.stream().filter(this::cannotReachThisMember).findFirst();
 		if (this.localAddress.offline() && (this.needsNetwork || (this.distrustsEmptyAnswer && this.seeds.isEmpty()))) {
-			this.evidence.onFailed(Advice.NO_NETWORK, false);
+			this.evidence.onUnreachable(Advice.NO_NETWORK);
+		}
+		else if (remote.isPresent()) {
+			this.evidence.onUnreachable(Advice.ofAdvertisedLoopback(this.localAddress.advertised(), remote.get()));
 		}
 		else if (!this.sourceFailed) {
 			recordAnswer();
 		}
 		this.run.finishAddingTargets();
+	}
+
+	/** A member that is bound to loopback is confined to its host on purpose. */
+	private boolean cannotReachThisMember(InetSocketAddress seed) {
+		return this.localAddress.advertised().getAddress().isLoopbackAddress()
+				&& !this.localAddress.bound().getAddress().isLoopbackAddress()
+				&& !seed.getAddress().isLoopbackAddress();
 	}
 
 	/**

@@ -35,6 +35,9 @@ final class SourceEvidence {
 	private @Nullable Advice failure = new Advice("A source of seeds has not answered.",
 			"Check the name server and the seed providers.");
 
+	/** Whether the failure is that the seeds cannot reach this member. */
+	private boolean unreachable;
+
 	private long recoveredAtNanos;
 
 	SourceEvidence(NodeContext context) {
@@ -56,17 +59,30 @@ final class SourceEvidence {
 		onListed(others, self);
 		this.answered = true;
 		this.failure = null;
+		this.unreachable = false;
 	}
 
 	/**
-	 * Records a failure. A missing network remains the cause until an answer shows that
-	 * the seeds do not need one.
+	 * Records a failure.
 	 * @param inconclusive whether it may only mean that no other member exists yet
 	 */
 	void onFailed(Advice cause, boolean inconclusive) {
 		this.answered = inconclusive;
-		this.failure = Advice.NO_NETWORK.equals(this.failure) ? this.failure : cause;
+		this.failure = this.unreachable ? this.failure : cause;
 		this.recoveredAtNanos = this.context.now() + RECOVERY_TIME.toNanos();
+	}
+
+	/**
+	 * Records that this member advertises loopback, although its seeds may be on other
+	 * hosts. That remains the cause until an answer shows that they are not.
+	 */
+	void onUnreachable(Advice cause) {
+		onFailed(cause, false);
+		this.unreachable = true;
+	}
+
+	boolean isUnreachable() {
+		return this.unreachable;
 	}
 
 	boolean lists(InetSocketAddress address) {
@@ -79,7 +95,7 @@ final class SourceEvidence {
 
 	void addFactsTo(Set<Fact> facts) {
 		if (this.failure != null || this.context.now() - this.recoveredAtNanos < 0) {
-			facts.add(Advice.NO_NETWORK.equals(this.failure) ? Fact.NO_NETWORK : Fact.SOURCE_FAILED);
+			facts.add(this.unreachable ? Fact.NO_NETWORK : Fact.SOURCE_FAILED);
 		}
 		if (this.answered) {
 			facts.add(Fact.SOURCE_ANSWERED);

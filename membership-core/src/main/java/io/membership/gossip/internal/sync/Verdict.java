@@ -101,7 +101,7 @@ enum Verdict {
 		/** A source of seeds has answered. */
 		SOURCE_ANSWERED,
 
-		/** This member has started offline, but a seed or a peer needs the network. */
+		/** This member advertises loopback, but a seed or a peer needs the network. */
 		NO_NETWORK
 
 	}
