@@ -55,6 +55,17 @@ class FirstStartLogTests {
 					"without an answer. Compare membership.encryption.keys and membership.cluster-name of both members."));
 	}
 
+	@Test
+	void membersThatStartTogetherWithDifferentKeysNameTheSeedThatTheyCouldNotJoin() {
+		start(7946, "shop", 16);
+		start(7956, "shop", 32);
+		this.cluster.advance(Duration.ofMinutes(1));
+		assertThat(this.log.messagesAt(Level.WARN)).filteredOn((line) -> line.startsWith("This member has started"))
+			.isNotEmpty()
+			.allMatch((line) -> line
+				.startsWith("This member has started, but could not join one of its seeds. 127.0.0.1:"));
+	}
+
 	private SimulatedMember start(int port, String clusterName, int keyLength) {
 		return this.cluster.startMemberlist("member-" + port, new InetSocketAddress("127.0.0.1", port),
 				(config) -> config.withLabel(clusterName)

@@ -299,7 +299,7 @@ public final class Arrival implements ArrivalSteps {
 		}
 		this.evidence.refusal()
 			.ifPresent((advice) -> logger.atLevel(first ? Level.WARN : Level.INFO)
-				.log("This member has started without a seed that has not admitted it. {}", advice));
+				.log("This member has started, but could not join one of its seeds. {}", advice));
 	}
 
 	private Advice explain(Verdict failure) {
