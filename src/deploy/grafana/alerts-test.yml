@@ -243,6 +243,85 @@ tests:
         eval_time: 10m
         exp_samples: []
 
+  - name: Queries are skipped once, in bursts, or around a restart
+    interval: 15s
+    input_series:
+      # one late call
+      - series: 'membership_messages_dropped_total{job="app",instance="a",membership_cluster="shop",reason="query_skipped"}'
+        values: '0x40 1x80'
+      # a burst between two scrapes
+      - series: 'membership_messages_dropped_total{job="app",instance="b",membership_cluster="shop",reason="query_skipped"}'
+        values: '0x40 32x80'
+      # a burst of two minutes, which spans two windows
+      - series: 'membership_messages_dropped_total{job="app",instance="c",membership_cluster="shop",reason="query_skipped"}'
+        values: '0x41 4+4x7 32x72'
+      # a series that begins during a burst
+      - series: 'membership_messages_dropped_total{job="app",instance="d",membership_cluster="shop",reason="query_skipped"}'
+        values: '8+8x3 32x116'
+      # a restart, and a burst in the new process
+      - series: 'membership_messages_dropped_total{job="app",instance="e",membership_cluster="shop",reason="query_skipped"}'
+        values: '500x40 0+8x4 32x76'
+      # late calls in the first and the third window
+      - series: 'membership_messages_dropped_total{job="app",instance="f",membership_cluster="shop",reason="query_skipped"}'
+        values: '0x40 1x23 2x56'
+      # late calls in two successive windows
+      - series: 'membership_messages_dropped_total{job="app",instance="g",membership_cluster="shop",reason="query_skipped"}'
+        values: '0x40 1x11 2x68'
+    promql_expr_test:
+      - expr: count_over_time(ALERTS[30m])
+        eval_time: 30m
+        exp_samples: []
+
+  - name: Queries are skipped for 20 minutes
+    interval: 15s
+    input_series:
+      - series: 'membership_messages_dropped_total{job="app",instance="a",membership_cluster="shop",reason="query_skipped"}'
+        values: '0+5x80 400x40'
+      # one in two minutes
+      - series: 'membership_messages_dropped_total{job="app",instance="b",membership_cluster="shop",reason="query_skipped"}'
+        values: '0 1x7 2x7 3x7 4x7 5x7 6x7 7x7 8x7 9x7 10x47'
+      # across a restart
+      - series: 'membership_messages_dropped_total{job="app",instance="c",membership_cluster="shop",reason="query_skipped"}'
+        values: '0+5x49 5+5x30 155x40'
+    promql_expr_test:
+      - expr: ALERTS
+        eval_time: 6m
+        exp_samples: []
+      # Each alert fires at all 48 evaluations.
+      - expr: sum by (alertname, instance, reason) (count_over_time(ALERTS{alertstate="firing"}[11m59s]))
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="MembershipMessagesDropped",instance="a",reason="query_skipped"}', value: 48}
+          - {labels: '{alertname="MembershipMessagesDropped",instance="b",reason="query_skipped"}', value: 48}
+          - {labels: '{alertname="MembershipMessagesDropped",instance="c",reason="query_skipped"}', value: 48}
+      - expr: ALERTS
+        eval_time: 23m
+        exp_samples: []
+
+  - name: A member that keeps skipping queries also drops one message for each other reason
+    interval: 15s
+    input_series:
+      - series: 'membership_messages_dropped_total{job="app",instance="a",membership_cluster="shop",reason="query_skipped"}'
+        values: '0+5x80'
+      - series: 'membership_messages_dropped_total{job="app",instance="a",membership_cluster="shop",reason="broadcast_queue_full"}'
+        values: '0x39 1x40'
+      - series: 'membership_messages_dropped_total{job="app",instance="a",membership_cluster="shop",reason="application_queue_full"}'
+        values: '0x39 1x40'
+      - series: 'membership_messages_dropped_total{job="app",instance="a",membership_cluster="shop",reason="too_old"}'
+        values: '0x39 1x40'
+    promql_expr_test:
+      - expr: count by (reason) (ALERTS{alertname="MembershipMessagesDropped", alertstate="firing"})
+        eval_time: 10m
+        exp_samples:
+          - {labels: '{reason="query_skipped"}', value: 1}
+          - {labels: '{reason="broadcast_queue_full"}', value: 1}
+          - {labels: '{reason="application_queue_full"}', value: 1}
+          - {labels: '{reason="too_old"}', value: 1}
+      - expr: count by (reason) (ALERTS)
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{reason="query_skipped"}', value: 1}
+
   - name: The member list fills its share of the memory, first briefly and then for good
     interval: 15s
     input_series:

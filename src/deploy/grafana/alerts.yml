@@ -301,12 +301,17 @@ groups:
 
   - name: membership-messages
     rules:
+      # The caller of a skipped query sees a timeout and can handle it, and a busy start skips a few. So only lasting skips count.
+      # A burst can span two windows, but not three. A window of two minutes could hold a single sample.
       - alert: MembershipMessagesDropped
         expr: >-
-          increase(membership_messages_dropped_total[5m]) > 0
+          increase(membership_messages_dropped_total{reason!="query_skipped"}[5m]) > 0
           or increase(membership_topic_undelivered_total[5m]) > 0
+          or increase(membership_messages_dropped_total{reason="query_skipped"}[3m]) > 0
+            and increase(membership_messages_dropped_total{reason="query_skipped"}[3m] offset 3m) > 0
+            and increase(membership_messages_dropped_total{reason="query_skipped"}[3m] offset 6m) > 0
         labels:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} is losing application messages ({{ $labels.reason }})"
-          description: "Publish less, or fix the slow listener or unreachable member. The log has the details."
+          description: "Fix the slow listener, slow query handler, or unreachable member, or send less. For skipped queries, a longer timeout can also help. The log has the details."
