@@ -124,12 +124,12 @@ public final class PropertyCheck
 		}
 		if ("seeds".equals(group)) {
 			throw new ConfigException(setting.name(), "it is a group of properties, not a list of addresses.",
-					"Use membership.join for the addresses of other members.");
+					advise(group, List.of(setting), "Use membership.join for the addresses of other members."));
 		}
 		String nearest = names.findNearestName(setting);
 		if (group != null) {
-			throw new ConfigException(setting.name(), "it is a group of properties and has no value.",
-					"Set a property of the group, such as membership." + nearest + ".");
+			throw new ConfigException(setting.name(), "it is a group of properties and has no value.", advise(group,
+					List.of(setting), "Set a property of the group, such as membership." + nearest + "."));
 		}
 		if (isReferencedByPlaceholder(setting)) {
 			return;
@@ -148,6 +148,15 @@ public final class PropertyCheck
 		}
 		warnings.add("The property " + setting + " is unknown and is ignored. " + suggestion + " It is set by "
 				+ setting.origin() + ".");
+	}
+
+	/** A variable such as {@code MEMBERSHIP_SEEDS} can match a name by accident. */
+	private String advise(String name, List<Setting> settings, String action) {
+		if (Setting.matches(name, settings, this::isReferencedByPlaceholder)) {
+			return "Rename the variable and the placeholder that reads it, so that they do not begin with MEMBERSHIP.";
+		}
+		boolean variable = Setting.matches(name, settings, Setting::fromEnvironmentVariable);
+		return action + (variable ? " If the variable is the application's own, rename it." : "");
 	}
 
 	private static boolean isSecurityProperty(String letters) {
@@ -187,23 +196,23 @@ public final class PropertyCheck
 		return text.replaceAll("[-_.\\[\\]]", "").toLowerCase(Locale.ROOT);
 	}
 
-	private static void rejectSettingsOfOtherProtocol(List<Setting> settings) {
+	private void rejectSettingsOfOtherProtocol(List<Setting> settings) {
 		Predicate<Setting> hasValue = (setting) -> !setting.value().isEmpty();
 		if (!Setting.matches("protocol", settings, (setting) -> setting.value().equalsIgnoreCase("memberlist"))) {
 			if (Setting.matches("metadata", settings, hasValue)) {
 				throw new ConfigException("metadata", "Serf's protocol uses the metadata for its tags.",
-						"Use membership.tags, or set membership.protocol=memberlist.");
+						advise("metadata", settings, "Use membership.tags, or set membership.protocol=memberlist."));
 			}
 			return;
 		}
 		if (Setting.matches("tags", settings, hasValue)) {
 			throw new ConfigException("tags", "memberlist's protocol has no tags.",
-					"Use membership.metadata, or set membership.protocol=serf.");
+					advise("tags", settings, "Use membership.metadata, or set membership.protocol=serf."));
 		}
 		for (String feature : SERF_ONLY_PROPERTIES) {
 			if (Setting.matches(feature, settings, (setting) -> !setting.isEmptyOrFalse())) {
 				throw new ConfigException(feature, "memberlist's protocol does not have this feature.",
-						"Remove it, or set membership.protocol=serf.");
+						advise(feature, settings, "Remove it, or set membership.protocol=serf."));
 			}
 		}
 	}

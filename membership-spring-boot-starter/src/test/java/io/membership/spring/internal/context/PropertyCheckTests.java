@@ -171,6 +171,37 @@ class PropertyCheckTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(strings = { "MEMBERSHIP_SEEDS=s3cret membership.join=${MEMBERSHIP_SEEDS}",
+			"MEMBERSHIP_MEMBERS=s3cret membership.join=${MEMBERSHIP_MEMBERS}",
+			"MEMBERSHIP_SEEDS_0=s3cret membership.join[0]=${MEMBERSHIP_SEEDS_0:localhost}",
+			"MEMBERSHIP_ENCRYPTION=s3cret membership.encryption.keys=${MEMBERSHIP_ENCRYPTION}",
+			"MEMBERSHIP_METADATA=s3cret membership.tags.role=${MEMBERSHIP_METADATA}",
+			"MEMBERSHIP_TAGS=s3cret membership.metadata=${MEMBERSHIP_TAGS} membership.protocol=memberlist",
+			"MEMBERSHIP_SNAPSHOT_PATH=s3cret backup=${MEMBERSHIP_SNAPSHOT_PATH} membership.protocol=memberlist",
+			"membership.seeds=s3cret membership.join=${membership.seeds}" })
+	void aRejectedNameThatAPlaceholderReadsMustBeRenamed(String properties) {
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(properties))
+			.withMessageNotContaining("s3cret")
+			.satisfies((ex) -> assertThat(ex.action()).startsWith("Rename the variable"));
+	}
+
+	/** A start script can pass the variable on, which leaves no placeholder. */
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			MEMBERSHIP_SEEDS=a membership.join=a | Use membership.join | true
+			MEMBERSHIP_MEMBERS=a | Set a property of the group | true
+			MEMBERSHIP_METADATA=a | Use membership.tags | true
+			membership.seeds=a MEMBERSHIP_SEEDS_DNS=a | Use membership.join | false
+			membership.metadata=a | Use membership.tags | false
+			""")
+	void withoutAPlaceholderRenamingIsAnAlternativeForAVariable(String properties, String action, boolean rename) {
+		assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> check(properties)).satisfies((ex) -> {
+			assertThat(ex.action()).startsWith(action);
+			assertThat(ex.action().contains("rename")).as(ex.action()).isEqualTo(rename);
+		});
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "MEMBERSHIP", "MEMBERSHIP_SEEDS", "MEMBERSHIP_SSL", "MEMBERSHIP_RPC", "MEMBERSHIP_TAG",
 			"MEMBERSHIP_BIN" })
 	void theVariablesOfAKubernetesServiceAreHarmless(String service) {
