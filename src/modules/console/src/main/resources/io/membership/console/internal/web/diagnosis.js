@@ -40,7 +40,7 @@ function sections({findings, self, seeds, providers, refusals, condition, finger
     refusals.length > 0 && table('Refused traffic', ['Reason', 'Count', 'From'], refusals.map((it) => [it.reason, it.count, it.peers.join(', ')])),
     table('This member', [], [['Name', self.name], ['Bound to', address(self.bound)], ['Advertises', el('span', {}, address(self.advertised), `, ${self.reason}`)], ['Members that it sees', self.members],
       ['Arrival', describeArrival(self.arrival)], ['Clock', dateTime(condition.clock)], ['Health score', condition.healthScore], ['Stalls', condition.stalls],
-      ['Keys', fingerprints.keys.join(', ') || 'none: the cluster is not encrypted'], ['Cluster name', fingerprints.clusterName ?? 'none']], true),
+      ['Key fingerprints', fingerprints.keys.join(', ') || 'none: the cluster is not encrypted'], ['Cluster name fingerprint', fingerprints.clusterName ?? 'none']], true),
   ];
 }
 

@@ -12,6 +12,7 @@ export const serf = true;
 
 const KEY_BYTES = 32;
 const ROTATION_MILLIS = 300000;
+const COLUMNS = ['Fingerprint', 'Members that have it', 'Members that encrypt with it'];
 
 /** The response of a member or Serf agent that has no key. */
 const NO_KEY = 'encryption not enabled';
@@ -30,8 +31,8 @@ onRestart(() => parts?.steps.replaceChildren());
 export function show(root) {
   parts = {summary: el('p', {class: 'quiet', role: 'status'}), asOf: el('p', {class: 'quiet as-of'}), keys: el('tbody'), problems: el('ul', {class: 'answers'}),
     steps: el('ol', {class: 'steps'}), events: el('ol', {class: 'events'}), pages: pager()};
-  parts.table = el('table', {hidden: true}, el('caption', {class: 'hidden'}, 'Encryption keys'),
-    el('thead', {}, el('tr', {}, ['Fingerprint', 'Members that have it', 'Members that encrypt with it'].map((label) => el('th', {scope: 'col'}, label)))), parts.keys);
+  parts.table = el('table', {class: 'rows', hidden: true}, el('caption', {class: 'hidden'}, 'Encryption keys'),
+    el('thead', {}, el('tr', {}, COLUMNS.map((label) => el('th', {scope: 'col'}, label)))), parts.keys);
   parts.rotation = el('section', {class: 'card form', hidden: true}, el('h3', {}, 'Rotate the key'), form, parts.steps);
   root.append(el('div', {class: 'stack'},
     el('section', {class: 'card table', 'aria-label': 'Keys'}, el('header', {class: 'head'}, parts.summary, parts.asOf,
@@ -60,7 +61,7 @@ function showKeys(answer) {
   parts.rotation.hidden = !can('clusterkeys', 'POST') || (answer ? isPlaintext(answer) : !keysFeed.problem);
   list(parts.keys, keys.map((key) => ({key: key.fingerprint, version: JSON.stringify([key, answer.members]), render: () =>
     el('tr', {}, el('th', {scope: 'row', class: 'name'}, el('code', {}, key.fingerprint), key.primary > 0 && el('span', {class: 'tag'}, 'in use')),
-      el('td', {}, meter(key.members, answer.members)), el('td', {}, meter(key.primary, answer.members)))})));
+      el('td', {'data-label': COLUMNS[1]}, meter(key.members, answer.members)), el('td', {'data-label': COLUMNS[2]}, meter(key.primary, answer.members)))})));
 }
 
 function showProblems(answer) {

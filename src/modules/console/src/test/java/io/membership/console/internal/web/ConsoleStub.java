@@ -310,7 +310,7 @@ final class ConsoleStub implements AutoCloseable {
 										"tcp": {"roundTrip": "PT0.0044S"}}]}],
 								"providers": [], "refusals": [{"reason": "DECRYPT", "count": 7, "peers": ["10.20.9.9", %s]}],
 								"condition": {"clock": "2026-12-01T10:00:00Z", "healthScore": 0, "stalls": 0},
-								"fingerprints": {"keys": ["5f3a9c01"], "clusterName": null}}
+								"fingerprints": {"keys": ["5f3a9c01"], "clusterName": "4e8d3260"}}
 								"""
 							.formatted(this.findings ? FINDING : "",
 									JsonMapper.shared().writeValueAsString(all.get(all.size() - 1).name())));

@@ -288,6 +288,33 @@ class PageDetailTests extends BrowserTestSupport {
 	}
 
 	@Test
+	void aPhoneShowsTheHeadingOfEachBarOfAKey() {
+		this.stub.showMembers(5);
+		open("#keys");
+		this.page.awaitText("main", "4 of 5");
+		String labels = """
+				() => [...document.querySelectorAll('tbody tr:first-child td')]
+					.map((it) => getComputedStyle(it, '::before').content).join()""";
+		assertThat(this.page.call(labels).asString()).isEqualTo("none,none");
+		this.page.assertFits("keys", OperatorPage.DESKTOP, 800, 320, OperatorPage.PHONE);
+		assertThat(this.page.call(labels).asString())
+			.isEqualTo("\"Members that have it\",\"Members that encrypt with it\"");
+	}
+
+	@Test
+	void theDiagnosisCallsAFingerprintAFingerprint() {
+		this.stub.showMembers(3);
+		this.stub.findings = false;
+		open("#diagnosis");
+		this.page.awaitText("main", "This member");
+		this.page.resize(OperatorPage.PHONE);
+		this.page.call("() => document.querySelector('[aria-label=\"This member\"]').scrollIntoView()");
+		this.page.assertFits("fingerprints");
+		assertThat(this.page.texts("[aria-label='This member'] tr")).contains("Key fingerprints 5f3a9c01",
+				"Cluster name fingerprint 4e8d3260");
+	}
+
+	@Test
 	void eventsGetTheirDateWhenTheDayEnds() {
 		this.stub.showMembers(2);
 		open("#timeline");
