@@ -7,8 +7,12 @@ import java.util.concurrent.CompletableFuture;
 
 import io.membership.MemberChange;
 import io.membership.MemberStatus;
+import io.membership.cluster.internal.ClusterMetrics;
 import io.membership.cluster.internal.events.OutgoingEvents;
 import io.membership.gossip.ScriptedPeer;
+import io.membership.gossip.SentMessages;
+import io.membership.internal.spi.InternalCluster;
+import io.membership.internal.spi.InternalMemberlist;
 import io.membership.internal.wire.Message;
 import io.membership.simulation.LinkConditions;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -49,6 +53,42 @@ class LeaveAfterEventsTests extends ClusterScenario {
 			finish(leaveAndShutDown());
 			assertThat(log.messages()).isEmpty();
 		}
+	}
+
+	@Test
+	void withoutLossOrReorderingTheLeaveFollowsTheLastEvent() {
+		form(10);
+		this.simulation.network().latency(Duration.ofMillis(1), Duration.ofMillis(1));
+		burst(node(0), 1);
+		finish(leaveAndShutDown());
+		assertThat(others()).allSatisfy((other) -> assertThat(other.events()).<Class<?>>map(SerfEvent::getClass)
+			.endsWith(SerfEvent.User.class, SerfEvent.MembersChanged.class));
+		assertAllSeeOneLeave();
+	}
+
+	@Test
+	void aLeaveDoesNotWaitForEventsBeyondItsTimeout() {
+		form(3, (config) -> config.withLeave((leave) -> leave.withBroadcastTimeout(Duration.ofMillis(200))));
+		List<String> sent = burst(node(0), 3000);
+		finish(leaveAndShutDown());
+		int unsent = sent.size() - node(0).userEvents().size();
+		assertThat(unsent).isPositive();
+		assertThat(InternalCluster.of(node(0).cluster()).metrics().count(ClusterMetrics.Counter.EVENTS_NOT_SENT))
+			.isEqualTo(unsent);
+		assertThat(InternalMemberlist.of(node(0).memberlist()).metrics().eventBacklog().depth()).isZero();
+		assertAllSeeOneLeave();
+	}
+
+	@Test
+	void aMemberWithoutDirectCopiesSendsNoLeaveAheadOfTheGossipOfItsEvents() {
+		form(10, (config) -> config, (config) -> config.withGossip((gossip) -> gossip.withDirect(false)));
+		SentMessages packets = new SentMessages(this.simulation);
+		List<String> sent = burst(node(0), 1);
+		CompletableFuture<?> left = leaveAndShutDown();
+		this.world.advance(DELIVERY);
+		assertThat(packets.ofType(Message.Dead.class)).isEmpty();
+		finish(left);
+		assertAllHave(sent);
 	}
 
 	@ParameterizedTest
