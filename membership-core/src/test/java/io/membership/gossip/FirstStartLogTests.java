@@ -66,6 +66,20 @@ class FirstStartLogTests {
 				.startsWith("This member has started, but could not join one of its seeds. 127.0.0.1:"));
 	}
 
+	@Test
+	void closedConnectionsAreNotListedBesideTheirCause() {
+		SimulatedMember first = start(7946, "shop", 16);
+		this.cluster.advance(Duration.ofSeconds(3));
+		SimulatedMember second = start(7956, "shop", 32);
+		this.cluster.advance(Duration.ofSeconds(40));
+		// The newcomer's pings reveal its port, which links the cause to the symptom.
+		this.cluster.await(second.memberlist().diagnose());
+		this.cluster.await(first.memberlist().diagnose());
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(this.cluster.await(first.memberlist().diagnose()).findings()).extracting(Diagnosis.Finding::problem)
+			.containsExactly("127.0.0.1:7956 uses another encryption key.");
+	}
+
 	private SimulatedMember start(int port, String clusterName, int keyLength) {
 		return this.cluster.startMemberlist("member-" + port, new InetSocketAddress("127.0.0.1", port),
 				(config) -> config.withLabel(clusterName)
