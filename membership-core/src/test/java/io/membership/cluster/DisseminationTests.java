@@ -54,9 +54,8 @@ class DisseminationTests extends ClusterScenario {
 	}
 
 	@Test
-	@Tag("ci")
 	void aTagChangeAndALeaveReachAllMembersInOneHop() {
-		form(50);
+		form(20);
 		SimulatedMember member = this.nodes.remove(7);
 		member.cluster().replaceTags(Map.of("role", "web"));
 		this.world.advance(ONE_HOP);

@@ -200,7 +200,6 @@ class StartingMemberTests {
 	}
 
 	@Test
-	@Tag("ci")
 	void anOrderedRefreshListenerFinishesBeforeAnythingIsDelivered() {
 		publishAndAwaitArrival("queued");
 		CompletableFuture<String> waiting = askStarting("waiting").answerAsync(String.class);
