@@ -9,6 +9,7 @@ import io.membership.gossip.internal.MemberlistMetrics.Counter;
 import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.gossip.internal.MemberlistMetrics.ProbeOutcome;
 import io.membership.internal.spi.InternalMemberlist;
+import io.membership.internal.spi.MemoryBudget;
 import io.membership.internal.wire.Message;
 import io.membership.internal.wire.MessageCodec;
 import io.membership.internal.wire.MessageType;
@@ -17,6 +18,8 @@ import io.membership.simulation.Traffic;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -42,6 +45,33 @@ class MemberlistMetricsTests {
 			.isEqualTo(other.bytes(Direction.IN));
 		assertThat(this.metrics.messagesReceived(MessageType.ACK)).isEqualTo(10)
 			.isEqualTo(this.metrics.probes(ProbeOutcome.DIRECT));
+	}
+
+	@Test
+	void eachDirectionIncludesRequestsRepliesAndExitWatches() {
+		SimulatedCluster pair = Memberlists.cluster(4);
+		List<SimulatedMember> members = pair.form(2);
+		pair.await(members.getFirst().memberlist().sendReliable(members.getLast().address(), new byte[1000]));
+		pair.advance(Duration.ofSeconds(10));
+		assertThat(members).allSatisfy((member) -> {
+			Traffic traffic = pair.simulation().network().traffic(member.address());
+			MemberlistMetrics counted = InternalMemberlist.of(member.memberlist()).metrics();
+			assertThat(counted.bytes(Direction.OUT)).isEqualTo(traffic.packetBytesSent() + traffic.frameBytesSent());
+			assertThat(counted.bytes(Direction.IN))
+				.isEqualTo(traffic.packetBytesReceived() + traffic.frameBytesReceived());
+		});
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "MEMBERS", "ANSWERS", "TOPIC_REORDER", "TOPIC_REASSEMBLY", "STREAMS", "STATE_CALLS" })
+	void theMemoryUsageIsThatOfTheFullestShareThatRejectsData(MemoryBudget.Use use) {
+		MemoryBudget budget = new MemoryBudget(10_000);
+		this.metrics.setMemoryBudget(budget);
+		budget.setFullestQueueUsage(0.25);
+		budget.share(MemoryBudget.Use.EVENTS).adjustUsed(budget.share(MemoryBudget.Use.EVENTS).limit());
+		assertThat(this.metrics.memoryUsage()).isEqualTo(0.25);
+		budget.share(use).adjustUsed(budget.share(use).limit() / 2);
+		assertThat(this.metrics.memoryUsage()).isEqualTo(0.5);
 	}
 
 	@Test

@@ -132,6 +132,14 @@ public final class MemberlistFixture {
 		memberlist.metrics().setBroadcastQueueSize(depths, bytes);
 	}
 
+	/** Sets the depth of each gossip queue, without the backlogs of events and topics. */
+	public static void queues(InternalMemberlist memberlist, Map<QueueKind, Integer> depths, long bytes) {
+		memberlist.metrics()
+			.setBroadcastQueueSize(
+					Arrays.stream(QueueKind.values()).mapToInt((queue) -> depths.getOrDefault(queue, 0)).toArray(),
+					bytes);
+	}
+
 	/** Counts everything that can be counted once. */
 	public static void countEverything(InternalMemberlist memberlist) {
 		MemberlistMetrics metrics = memberlist.metrics();

@@ -12,4 +12,10 @@ public final class MailboxFixture {
 		figures.recordFailure();
 	}
 
+	public static void add(MailboxMetrics metrics, int depth, int dropped, int merged) {
+		metrics.adjustDepth(depth);
+		metrics.recordDropped(dropped);
+		metrics.recordMerged(merged);
+	}
+
 }

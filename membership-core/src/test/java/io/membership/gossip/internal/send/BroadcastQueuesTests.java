@@ -2,6 +2,8 @@ package io.membership.gossip.internal.send;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.membership.gossip.Broadcast;
@@ -120,6 +122,30 @@ class BroadcastQueuesTests {
 		queues.membershipUpdates().gossip(new byte[10], "b");
 		assertThat(metrics.broadcastQueueDepth(QueueKind.MEMBERSHIP)).isEqualTo(1);
 		assertThat(metrics.broadcastQueueDepth()).as("the larger of gossip and copies").isEqualTo(2);
+	}
+
+	@Test
+	void eachQueuedMessageCountsOnceTowardTheBytesAndTheDepthOfItsQueue() {
+		MemberlistMetrics metrics = new MemberlistMetrics(0, new MailboxMetrics());
+		BroadcastQueues queues = new BroadcastQueues(MemberlistConfig.lan("a"), () -> 3, () -> 100, metrics,
+				Runnable::run, new MemoryBudget(1 << 24), () -> 0);
+		Map<BroadcastQueue, Integer> counts = Map.of(queues.membershipUpdates(), 1,
+				queues.newUpdateQueue(QueueKind.INTENT), 2, queues.newMessageQueue(QueueKind.EVENT, true), 4,
+				queues.newMessageQueue(QueueKind.QUERY, false), 8);
+		counts.forEach((queue, count) -> IntStream.range(0, count)
+			.forEach((i) -> queue.gossipAndSendDirect(new byte[10], null, null)));
+		IntStream.range(0, 16).forEach((i) -> queues.userQueue().queue(new byte[10], null, null));
+		queues.onBroadcastQueued();
+		assertThat(List.of(QueueKind.MEMBERSHIP, QueueKind.INTENT, QueueKind.EVENT, QueueKind.QUERY,
+				QueueKind.APPLICATION))
+			.map(metrics::broadcastQueueDepth)
+			.containsExactly(1, 2, 4, 8, 16);
+		assertThat(metrics.broadcastQueueBytes()).isEqualTo(310);
+		while (!queues.isEmpty()) {
+			queues.take(0, 1000);
+		}
+		assertThat(metrics.broadcastQueueDepth()).as("the direct copies").isEqualTo(15);
+		assertThat(metrics.broadcastQueueBytes()).as("the direct copies").isEqualTo(150);
 	}
 
 	@Test

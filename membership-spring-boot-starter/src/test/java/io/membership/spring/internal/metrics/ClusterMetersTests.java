@@ -48,6 +48,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,6 +60,10 @@ import static org.mockito.Mockito.mock;
 
 /** Causes the condition behind each meter in a simulated cluster. */
 class ClusterMetersTests {
+
+	/** The series whose scenarios publish too many events for the default build. */
+	static final List<String> FLOODED_SERIES = List.of("broadcast.queue.depth:event", "broadcast.queue.bytes",
+			"messages.dropped:broadcast_queue_full", "messages.dropped:too_old");
 
 	private final SimulatedCluster cluster = SimulatedCluster.of(3).start();
 
@@ -73,12 +78,19 @@ class ClusterMetersTests {
 		return ClusterMeters.DEFINITIONS.stream()
 			.flatMap((meter) -> meter.tagCombinations()
 				.stream()
-				.map((tags) -> WatchedSeries.id(meter.name(), tags.stream().map(Tag::getValue))));
+				.map((tags) -> WatchedSeries.id(meter.name(), tags.stream().map(Tag::getValue))))
+			.filter((id) -> !FLOODED_SERIES.contains(id));
+	}
+
+	@ParameterizedTest
+	@FieldSource("FLOODED_SERIES")
+	@org.junit.jupiter.api.Tag("ci")
+	void aFloodOfEventsRaisesTheSeries(String id) throws Exception {
+		eachSeriesFollowsItsCondition(id);
 	}
 
 	@ParameterizedTest
 	@MethodSource
-	@org.junit.jupiter.api.Tag("ci")
 	@ExpectedError("ClusterMetersTests) has thrown an exception")
 	void eachSeriesFollowsItsCondition(String id) throws Exception {
 		switch (id) {
