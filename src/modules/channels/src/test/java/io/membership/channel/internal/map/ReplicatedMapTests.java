@@ -5,6 +5,7 @@ import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -317,6 +318,27 @@ class ReplicatedMapTests {
 		IntStream.range(0, 100).forEach((i) -> table.merge(entry("key-" + i, 1, "v")));
 		assertThat(table.usedBytes()).isBetween(3801L, 4000L);
 		assertThat(table.refusedCount()).isEqualTo(100 - table.table().size());
+	}
+
+	@Test
+	void theStatusSeparatesValuesFromTombstonesAndRefusedFromUndecodableEntries() {
+		Node a = new Node("a", null);
+		a.map.put("kept", "1");
+		long valueBytes = a.status().bytes();
+		a.map.put("removed", "2");
+		a.map.remove("removed");
+		SimulatedMember peer = this.world.start("peer");
+		this.world.await(peer.join(a.member));
+		StateChannel channel = Channels.of(peer.cluster()).open(StateChannelConfig.of(a.status().channel()), table());
+		this.world.advance(MINUTE);
+		byte[] entry = entry("truncated", 1, "3");
+		channel.broadcast(Arrays.copyOf(entry, entry.length - 1));
+		this.world.advance(SECOND);
+		assertThat(a.status().bytes()).isGreaterThan(valueBytes);
+		assertThat(a.status())
+			.extracting(MapStatus::entries, MapStatus::valueBytes, MapStatus::maxBytes, MapStatus::undecodable,
+					MapStatus::refused)
+			.containsExactly(1, valueBytes, this.memory / 2L, 0L, 1L);
 	}
 
 	@ParameterizedTest

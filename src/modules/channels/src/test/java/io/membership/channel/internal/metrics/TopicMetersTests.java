@@ -5,6 +5,7 @@ import java.time.Duration;
 import io.membership.channel.Channels;
 import io.membership.channel.internal.InternalChannels;
 import io.membership.channel.internal.topic.Topic;
+import io.membership.gossip.internal.MemberlistMetrics.Direction;
 import io.membership.internal.spi.InternalMemberlist;
 import io.membership.simulation.cluster.SimulatedCluster;
 import io.membership.simulation.cluster.SimulatedMember;
@@ -23,7 +24,6 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /** The meters of the topics follow what happens in a simulated cluster. */
-@org.junit.jupiter.api.Tag("ci")
 class TopicMetersTests {
 
 	private final SimulatedCluster cluster = SimulatedCluster.of(3)
@@ -54,6 +54,19 @@ class TopicMetersTests {
 	}
 
 	@Test
+	void aMessageOnALinkCountsTowardTheTrafficOfBothMembers() {
+		send(1, 100_000);
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(traffic(this.sender, Direction.OUT)).as("to two members").isBetween(200_000L, 220_000L);
+		assertThat(traffic(this.receiver, Direction.IN)).isBetween(100_000L, 120_000L);
+	}
+
+	private static long traffic(SimulatedMember member, Direction direction) {
+		return InternalMemberlist.of(member.memberlist()).metrics().bytes(direction);
+	}
+
+	@Test
+	@org.junit.jupiter.api.Tag("ci")
 	void eachSeriesFollowsItsCondition() {
 		WatchedSeries series = watch();
 		series.assertRise(this::packetLossCausesRetransmissionsButNoLostMessages, "topic.retransmits");

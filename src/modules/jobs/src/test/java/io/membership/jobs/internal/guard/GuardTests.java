@@ -168,6 +168,10 @@ class GuardTests {
 			.isEqualTo(false);
 		assertThat(this.probe.events).endsWith("interrupted");
 		assertThat(this.ownership.openRuns).hasValue(0);
+		List<Long> interrupted = new ArrayList<>();
+		this.context.getBean(GuardPostProcessor.class)
+			.addJobObserver((job) -> interrupted.add(job.runCount(GuardedJob.Outcome.INTERRUPTED)));
+		assertThat(interrupted).containsExactly(1L);
 	}
 
 	@Test
