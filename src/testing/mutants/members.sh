@@ -100,3 +100,11 @@ mutant 'new tags hide an outage' LocalOutagesTests#eachIsolationOfAMemberThatCha
   StateMachine.java '(alive.run() == 0 || alive.run() == node.presumedRunId())' 'false'
 mutant 'a member refutes the leave that it has sent ahead' LeaveAfterEventsTests#aMemberWhoseGossipTakesSecondsDoesNotReturnInTheMeantime \
   LocalMember.java '!this.leaving && this.reachability' 'this.reachability'
+mutant 'a leave is sent ahead although direct copies are off' LeaveAfterEventsTests#aMemberWithoutDirectCopiesSendsNoLeaveAheadOfTheGossipOfItsEvents \
+  Gossiper.java 'if (this.context.config().gossip().direct()) {' 'if (true) {'
+mutant 'a leave waits for any number of events' LeaveAfterEventsTests#aLeaveDoesNotWaitForEventsBeyondItsTimeout \
+  LeaveCoordinator.java 'this.context.schedule(config.broadcastTimeout(), leave);' ''
+mutant 'a leave overtakes the last event' LeaveAfterEventsTests#withoutLossOrReorderingTheLeaveFollowsTheLastEvent \
+  BroadcastQueues.java 'this.directMessageCopies.queue(encoded' 'this.directUpdateCopies.queue(encoded'
+mutant 'a tag change has no direct copy' DisseminationTests#aTagChangeAndALeaveReachAllMembersInOneHop \
+  LocalMember.java 'gossipAndSendDirect(MessageCodec.encode(alive), self.name, null)' 'gossip(MessageCodec.encode(alive), self.name)'

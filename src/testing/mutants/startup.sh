@@ -71,3 +71,5 @@ mutant 'a lost host behind NAT stops its replacement' UnreachableHolderTests#aRe
   SeedAliases.java 'this.aliases.remove(alias.address);' ''
 mutant 'a holder that has answered is still blamed' UnreachableHolderTests#aHolderThatHasBecomeReachableIsNotBlamedForAStateThatFails \
   CatchUp.java $'(String member) {\n\t\tthis.lastHiddenHolder = null;' '(String member) {'
+mutant 'events overtake an ordered refresh listener' StartingMemberTests#anOrderedRefreshListenerFinishesBeforeAnythingIsDelivered \
+  ContextSubscriber.java 'return LOWEST_PRECEDENCE;' 'return HIGHEST_PRECEDENCE;'
