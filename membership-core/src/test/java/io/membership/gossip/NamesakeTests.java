@@ -260,6 +260,15 @@ class NamesakeTests {
 			.noneMatch((line) -> line.matches(".*(keeps (its|the) name|is kept|up to a minute).*"));
 	}
 
+	@Test
+	void theWaitDoesNotFillTheBroadcastQueues() {
+		List<SimulatedMember> clones = List.of(established(seeds(0, 1)), waiting());
+		advance(120);
+		assertThat(clones)
+			.allSatisfy((clone) -> assertThat(InternalMemberlist.of(clone.memberlist()).metrics().broadcastQueueDepth())
+				.isLessThan(5));
+	}
+
 	private SimulatedMember assertOnlyOneHasStarted(List<SimulatedMember> clones) {
 		List<SimulatedMember> decided = clones.stream()
 			.filter((clone) -> state(clone) != ArrivalState.SEARCHING)

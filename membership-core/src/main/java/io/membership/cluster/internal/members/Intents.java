@@ -39,10 +39,12 @@ public final class Intents {
 
 	/**
 	 * Gossips this member's join intent after a join, or to supersede an outdated state.
-	 * It needs no direct copies, because the alive message makes this member present.
+	 * It needs no direct copies, because the alive message makes this member present. It
+	 * replaces the previous one, or two instances with one name, which supersede each
+	 * other in every exchange and have no peer to gossip to, would fill the queue.
 	 */
 	public void broadcastJoin() {
-		this.broadcasts.intents().relay(applyAndEncodeJoin(), null);
+		this.broadcasts.intents().replace(this.context.name(), applyAndEncodeJoin());
 	}
 
 	public void refuteLeave() {
