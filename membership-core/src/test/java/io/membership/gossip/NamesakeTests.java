@@ -210,9 +210,13 @@ class NamesakeTests {
 				() -> assertThat(this.log.messages())
 					.anyMatch((line) -> line.startsWith("Other members cannot reach this member")),
 				Duration.ofMinutes(2));
+		// The seed must not notice the crash, or it would list the member as failed.
+		this.cluster.partition(former);
 		former.crash();
+		this.cluster.advance(Duration.ofMillis(10));
+		this.cluster.heal();
 		SimulatedMember restarted = start(NAME, 0, seeds(1));
-		advance(2);
+		advance(3);
 		assertThat(state(restarted)).isEqualTo(ArrivalState.FOUND);
 	}
 
