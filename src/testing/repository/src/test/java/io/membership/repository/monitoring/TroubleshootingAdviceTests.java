@@ -60,7 +60,7 @@ class TroubleshootingAdviceTests {
 				misconfigure(withAdvertisedAddress("127.0.0.1"), "…, which leads other members to their own machine."),
 				misconfigure((config) -> config.withName("node-1"),
 						"This member has withdrawn from the cluster, because its name is already in use.",
-						"Another node at … claims the name of member …; the known member is kept.",
+						"Another node at … claims the name of member …",
 						"Reached a cluster that knows a member of the same name at another address…"),
 				misconfigure((config) -> config.withMembers((members) -> members.withMax(2)),
 						"… does not fit into the list of members"),
