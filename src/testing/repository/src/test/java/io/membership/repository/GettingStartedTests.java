@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("ci")
 class GettingStartedTests {
 
-	private static final String PAGE = "../../docs/getting-started.md";
+	static final String PAGE = "../../docs/getting-started.md";
 
 	private static final String KEY = Base64.getEncoder().encodeToString(new byte[32]);
 
@@ -127,7 +127,7 @@ class GettingStartedTests {
 	}
 
 	/** Returns the first code block in a language after a heading. */
-	private static String block(String page, String heading, String language) throws IOException {
+	static String block(String page, String heading, String language) throws IOException {
 		return Pattern.compile("(?s)## " + heading + "\n.*?```" + language + "\n(.*?)```")
 			.matcher(Files.readString(Path.of(page)))
 			.results()
