@@ -26,7 +26,7 @@ mutant 'two searching namesakes wait for each other' NamesakeTests#onlyOneCloneS
   Namesakes.java 'order < 0' 'order != 0'
 mutant 'a member waits for itself' NamesakeTests#aMemberThatMeetsItselfThroughAnAliasDoesNotWait \
   Namesakes.java 'order < 0' 'order <= 0'
-mutant 'an unreachable seed is a namesake' NamesakeTests#aMemberDoesNotMistakeAnUnreachableSeedForANamesake \
+mutant 'an unreachable seed is a namesake' JoinEvidenceTests#aStateThatListsOnlyThisMemberIsNotFromANamesake \
   Namesakes.java ': order != 0;' ': true;'
 mutant 'a restarted namesake is still awaited' NamesakeTests#aCloneDoesNotWaitForOneThatHasRestartedAndNowWaitsForIt \
   Namesakes.java $'\tforget(address);' ''

@@ -202,7 +202,7 @@ class NamesakeTests {
 
 	/** Such a seed omits itself from its state, which then begins with this member. */
 	@Test
-	void aMemberDoesNotMistakeAnUnreachableSeedForANamesake() {
+	void aRestartThroughAnUnreachableSeedIsSoonAdmitted() {
 		start("peer", 1, (config) -> config
 			.withNetwork((network) -> network.withAdvertiseAddress(this.hosts.get(4).getAddress())));
 		SimulatedMember former = start(NAME, 0, seeds(1));

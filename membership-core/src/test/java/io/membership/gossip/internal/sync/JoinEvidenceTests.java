@@ -70,6 +70,15 @@ class JoinEvidenceTests {
 		assertThat(this.evidence.refusal()).isEmpty();
 	}
 
+	/** An established peer omits itself from its state while it is unreachable. */
+	@Test
+	void aStateThatListsOnlyThisMemberIsNotFromANamesake() {
+		Message.NodeState self = this.parts.table.get(this.parts.context.name()).state();
+		Message.PushPull state = new Message.PushPull(true, List.of(self), new byte[0], false, 0);
+		assertThat(this.evidence.namesakes().onState(state)).isFalse();
+		assertThat(this.evidence.facts()).doesNotContain(Fact.NAMESAKE);
+	}
+
 	@Test
 	void aMergeInProgressIsNamedAsTheObstacle() {
 		this.evidence.onMerge(STATE, true);
