@@ -124,7 +124,7 @@ public final class PropertyCheck
 		}
 		if ("seeds".equals(group)) {
 			throw new ConfigException(setting.name(), "it is a group of properties, not a list of addresses.",
-					advise(group, List.of(setting), "Use membership.join for the addresses of other members."));
+					advise("seeds", List.of(setting), "Use membership.join for the addresses of other members."));
 		}
 		String nearest = names.findNearestName(setting);
 		if (group != null) {
